@@ -21,7 +21,7 @@ namespace {
 constexpr size_t kMaxReportedNodes = 10'000;  // of which a master may tell
 
 net::Endpoint EndpointOf(const std::string& text) {
-  auto endpoint = net::ParseEndpoint(text, 1);
+  auto endpoint = net::ParseEndpoint(text.substr(0, text.find(',')), 1);
   return endpoint.ok() ? *std::move(endpoint) : net::Endpoint{};
 }
 

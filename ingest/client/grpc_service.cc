@@ -36,7 +36,7 @@ class Channel {
     arguments.SetInt(GRPC_ARG_USE_LOCAL_SUBCHANNEL_POOL, 1);
     arguments.SetInt(GRPC_ARG_ENABLE_RETRIES, 0);
     arguments.SetMaxReceiveMessageSize(kMaxAnswerBytes);
-    return stub_ = api::BigQueryWrite::NewStub(grpc::CreateCustomChannel(options_.address.ToString(), credentials, arguments));
+    return stub_ = api::BigQueryWrite::NewStub(grpc::CreateCustomChannel(Address(), credentials, arguments));
   }
 
   Status Introduce(grpc::ClientContext* call) const {
@@ -47,22 +47,32 @@ class Channel {
     return options_.user.empty() ? OkStatus() : AddHeader("x-tusk-user", options_.user, call);
   }
 
-  Outcome Ended(const grpc::Status& status) {
+  Outcome Ended(const std::shared_ptr<Stub>& used, const grpc::Status& status) {
     google::rpc::Status error;
     const bool is_servers = !status.error_details().empty() && error.ParseFromString(status.error_details());
     if (is_servers) return OutcomeOf(error);
     error.set_code(status.error_code());
-    error.set_message("no answer from tusk ingest at " + options_.address.ToString() + " (" + status.error_message() +
+    const std::lock_guard lock(mutex_);
+    error.set_message("no answer from tusk ingest at " + Address() + " (" + status.error_message() +
                       "); see whether it runs there, or set ingest.address");
     // A channel that has failed keeps its own pauses of up to minutes, or a connection that is dead without knowing it.
-    const std::lock_guard lock(mutex_);
-    stub_ = nullptr;
+    if (used == stub_) {
+      stub_ = nullptr;
+      server_ = (server_ + 1) % (options_.fallbacks.size() + 1);
+    }
     return OutcomeOf(error);
   }
 
-  std::chrono::system_clock::time_point Deadline() const { return std::chrono::system_clock::now() + options_.answer_timeout; }
+  // A server that hangs must leave time for the others.
+  std::chrono::system_clock::time_point Deadline() const {
+    const std::chrono::milliseconds share = options_.timeout / (std::ssize(options_.fallbacks) + 1);
+    return std::chrono::system_clock::now() +
+           (options_.fallbacks.empty() ? options_.answer_timeout : std::min(options_.answer_timeout, share));
+  }
 
  private:
+  std::string Address() const { return (server_ == 0 ? options_.address : options_.fallbacks[server_ - 1]).ToString(); }
+
   // gRPC ends the process at any other byte.
   static Status AddHeader(const std::string& name, const std::string& value, grpc::ClientContext* call) {
     if (std::ranges::any_of(value, [](char c) { return c < ' ' || c > '~'; }))
@@ -76,6 +86,7 @@ class Channel {
   const std::string authorities_;  // PEM
   std::mutex mutex_;
   std::shared_ptr<Stub> stub_;
+  size_t server_ = 0;
 };
 
 // One operation at a time. Not gRPC's blocking calls, which have a deadline only for the whole call.
@@ -113,7 +124,7 @@ class GrpcAppendCall final : public AppendCall {
     stream_->Read(&response, this);
     if (Await()) return OutcomeOf(response);
     const grpc::Status status = Finish();
-    Outcome outcome = channel_.Ended(is_late_ ? grpc::Status(grpc::DEADLINE_EXCEEDED, "the time has run out") : status);
+    Outcome outcome = channel_.Ended(stub_, is_late_ ? grpc::Status(grpc::DEADLINE_EXCEEDED, "the time has run out") : status);
     outcome.ends_call = true;
     return outcome;
   }
@@ -198,7 +209,7 @@ class GrpcService final : public IngestService {
     if (Status introduced = channel_.Introduce(&context); !introduced.ok()) return {std::move(introduced)};
     Reply reply;
     const grpc::Status status = (*stub.*method)(&context, request, &reply);
-    return status.ok() ? take(reply) : channel_.Ended(status);
+    return status.ok() ? take(reply) : channel_.Ended(stub, status);
   }
 
   Channel channel_;

@@ -29,6 +29,7 @@ struct IngestOptions {
   std::function<Result<std::string>()> token{};  // asked for each call, as tokens expire; needs `tls`
   std::chrono::milliseconds timeout{60'000};     // how long it keeps trying without any success
   std::chrono::milliseconds answer_timeout{60'000};
+  std::vector<net::Endpoint> fallbacks{};  // further servers, which are tried in turn when one does not answer
 
   // `config` has the settings of dfs, sql, ingest and security, the last in use (security::Use).
   static Result<IngestOptions> FromConfig(const config::Config& config);

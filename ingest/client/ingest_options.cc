@@ -3,6 +3,7 @@
 #include "common/base/login_name.h"
 #include "common/base/try.h"
 #include "common/config/usual_file.h"
+#include "common/rpc/leader_client.h"
 #include "common/security/settings.h"
 #include "common/security/use_security.h"
 #include "dfs/protocol/settings.h"
@@ -19,7 +20,9 @@ constexpr char kSystemAuthorities[] = "/etc/ssl/certs/ca-certificates.crt";
 
 Result<IngestOptions> IngestOptions::FromConfig(const config::Config& config) {
   IngestOptions options;
-  TUSK_ASSIGN(options.address, net::ParseEndpoint(config.Get(kIngestAddress), options.address.port));
+  TUSK_ASSIGN(const auto servers, rpc::ParseAddressList(config.Get(kIngestAddress), options.address.port));
+  options.address = servers.front();
+  options.fallbacks.assign(servers.begin() + 1, servers.end());
   if (options.address.host == "0.0.0.0") options.address.host = "127.0.0.1";
   options.user = config.Get(dfs::kClientUser).empty() ? LoginName() : config.Get(dfs::kClientUser);
   options.timeout = options.answer_timeout = config.Get(dfs::kClientTimeout);

@@ -16,8 +16,10 @@
 #include "common/http/http_server.h"
 #include "common/http/monitoring_targets.h"
 #include "common/http/user_status.h"
+#include "common/net/own_address.h"
 #include "common/net/socket_address.h"
 #include "common/net/wire_security.h"
+#include "common/rpc/leader_client.h"
 #include "common/security/settings.h"
 #include "ingest/protocol/settings.h"
 #include "ingest/write_api/append_calls.h"
@@ -72,7 +74,8 @@ class RunningServer final : public Server {
   }
 
   Status Open(const std::shared_ptr<grpc::ServerCredentials>& credentials) {
-    TUSK_ASSIGN(const net::Endpoint endpoint, net::ParseEndpoint(config_.Get(kIngestAddress)));
+    TUSK_ASSIGN(const auto servers, rpc::ParseAddressList(config_.Get(kIngestAddress)));
+    TUSK_ASSIGN(const net::Endpoint endpoint, net::FindOwnEndpoint(servers, "", kIngestAddress.name));
     TUSK_ASSIGN(const net::Endpoint pages, net::ParseEndpoint(config_.Get(kIngestHttpAddress)));
     // gRPC does not tell why it cannot listen.
     const auto tried = net::OpenListeningSocket(endpoint, 1);
@@ -80,7 +83,7 @@ class RunningServer final : public Server {
     ::close(tried->fd);
 
     grpc::ServerBuilder builder;
-    builder.AddListeningPort(config_.Get(kIngestAddress), credentials).RegisterService(&service_);
+    builder.AddListeningPort(endpoint.ToString(), credentials).RegisterService(&service_);
     builder.SetMaxReceiveMessageSize(2 * kMaxRequestBytes);  // so that one that is too large hears how large it may be
     builder.SetResourceQuota(grpc::ResourceQuota().SetMaxThreads(kMaxThreads));
     builder.SetSyncServerOption(grpc::ServerBuilder::MAX_POLLERS, 16);

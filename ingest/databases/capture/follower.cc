@@ -195,8 +195,6 @@ Status Follower::Commit(Workspace& workspace, const Batch& batch) {
     if (batch.oldest_us()) status.lag_ms = std::max<int64_t>(0, *status.committed_ms - *batch.oldest_us() / 1000);
   });
   if (is_started_) TUSK_TRY(source_->Confirm(state_.position));
-  // DeleteUnusedStates tries again.
-  if (state_.batches > 1) (void)files.Delete(moves.front().to, false, dfs::Trash::kSkip).ok();
   changed_since_vacuum_.insert(changed.begin(), changed.end());
   WarnOfMaintenance(with_.directory, CompactSmallFiles(with_.warehouse, changed));
   VacuumIfDue();
