@@ -46,12 +46,22 @@ void DiagnoseSqlWorkers(const ClusterFacts& facts, std::vector<Finding>* finding
                        "a statement caused an internal error in the SQL engine", "tusk logs sqlgateway --level warning"});
 }
 
+void DiagnoseViews(const ClusterFacts& facts, std::vector<Finding>* findings) {
+  // Without the NameNode, the gateway's knowledge is old.
+  if (!facts.statuses.contains("namenode")) return;
+  for (const auto& view : ListOf(facts.StatusOf("sqlgateway"), "failing_views")) {
+    findings->push_back({Finding::Severity::kWarning, "view-fails", "the continuous view " + TextOf(ObjectOf(&view), "name"),
+                         "serves old rows", TextOf(ObjectOf(&view), "error"), "tusk sql -c 'SELECT * FROM pg_continuous_views'"});
+  }
+}
+
 }  // namespace
 
 void DiagnoseServices(const ClusterFacts& facts, std::vector<Finding>* findings) {
   DiagnoseCertificates(facts, findings);
   DiagnoseMetadataDisks(facts, findings);
   DiagnoseSqlWorkers(facts, findings);
+  DiagnoseViews(facts, findings);
   DiagnoseFlows(facts, findings);
   DiagnoseSubscriptions(facts, findings);
 }

@@ -14,6 +14,13 @@ groups:
         annotations:
           summary: The SQL gateway at {{ $labels.instance }} does not answer.
           action: Start it again; the end of its log says why it ended
+      - alert: ContinuousViewFails
+        expr: max(tusk_sql_failing_views) > 0
+        for: 30s
+        labels: {severity: warning, area: sql}
+        annotations:
+          summary: '{{ $value }} continuous views fail or are not maintained. Queries see their old rows.'
+          action: tusk doctor names them and the cause
       - alert: SqlWorkerInvalidated
         expr: increase(tusk_sql_workers_invalidated_total[15m]) > 0
         labels: {severity: warning, area: sql}

@@ -9,7 +9,7 @@ groups:
           summary: The stream {{ $labels.stream }} has worked on one batch, or waited for its tasks, for {{ $value | humanizeDuration }}.
           action: tusk stream why-stuck {{ $labels.stream }}
       - alert: StreamNotRunning
-        expr: tusk_jobtracker_running_streams > on () (count(up{job="stream"} == 1) or vector(0))
+        expr: max(tusk_jobtracker_running_streams unless on (instance) tusk_master_active == 0) > (count(up{job="stream"} == 1) or vector(0))
         for: 1m
         labels: {severity: page, area: streams}
         annotations:

@@ -127,6 +127,7 @@ struct Gateway::Impl {
   TaskGroup tasks{loop};
   observe::Metrics metrics;
   std::optional<subscriptions::SubscriptionMonitor> subscription_monitor;
+  std::optional<dfs::Poller<std::vector<FailingView>>> view_monitor;
   http::HttpServer http{{.name = "sqlgateway"}};
   net::Endpoint endpoint, http_endpoint;
   boost::asio::ip::tcp::acceptor acceptor{loop.context()};
@@ -206,6 +207,7 @@ Status Gateway::Impl::Open() {
   // A program that starts a gateway with workers of its own need not have the settings of the DFS.
   if (config.Has(dfs::kNameNodeAddress)) {
     TUSK_ASSIGN(dfs::ClientOptions monitor_client, dfs::ClientOptions::FromConfig(config));
+    view_monitor.emplace(monitor_client, FailingViewFinder(config.Get(kWarehouse), metrics));
     subscription_monitor.emplace(std::move(monitor_client), config.Get(kWarehouse), metrics);
   }
   AddPages();
@@ -341,14 +343,15 @@ std::string Gateway::Impl::StatusJson(const std::string& reader) {
   // On a secured cluster only daemons have no name. Elsewhere nobody logs in, so users with passwords must not be exposed.
   const bool secured = net::WireSecurity::InUse() != nullptr;
   const bool sees_all = secured ? reader.empty() || reader == dependencies->superuser : dependencies->rules.users == nullptr;
-  return gateway::StatusJson({.address = endpoint.ToString(),
-                              .sessions = Activities(),
-                              .workers = &workers,
-                              .past = &past,
-                              .shows_texts = sees_all,
-                              .reader = reader,
-                              .subscriptions = subscription_monitor ? subscription_monitor->Current()
-                                                                    : std::vector<subscriptions::SubscriptionHealth>()});
+  return gateway::StatusJson(
+      {.address = endpoint.ToString(),
+       .sessions = Activities(),
+       .workers = &workers,
+       .past = &past,
+       .shows_texts = sees_all,
+       .reader = reader,
+       .subscriptions = subscription_monitor ? subscription_monitor->Current() : std::vector<subscriptions::SubscriptionHealth>(),
+       .failing_views = view_monitor ? view_monitor->Current() : std::vector<FailingView>()});
 }
 
 void Gateway::Impl::AddPages() {

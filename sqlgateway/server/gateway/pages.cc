@@ -71,6 +71,11 @@ std::string StatusJson(const StatusFacts& facts) {
     json.Add("workers_invalidated", facts.workers->invalidated(), "last_worker_invalidated_ms",
              facts.workers->last_invalidated_ms());
     subscriptions::AddSubscriptionsJson(facts.subscriptions, facts.shows_texts, json);
+    json.Array("failing_views", [&] {
+      // An error may quote a row.
+      for (const FailingView& view : facts.failing_views)
+        json.Object("name", view.name, "error", facts.shows_texts || view.owner == facts.reader ? view.error : "");
+    });
     json.Array("statements", [&] {
       for (const Activity& one : facts.sessions) {
         if (one.state != "active") continue;

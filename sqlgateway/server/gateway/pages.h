@@ -10,6 +10,7 @@
 
 #include "common/observe/metrics.h"
 #include "sqlgateway/server/gateway/activity.h"
+#include "sqlgateway/server/gateway/failing_views.h"
 #include "sqlgateway/server/gateway/workers.h"
 #include "sqlgateway/storage/subscriptions/health.h"
 
@@ -50,6 +51,7 @@ struct StatusFacts {
   bool shows_texts = true;
   std::string reader{};
   std::vector<subscriptions::SubscriptionHealth> subscriptions{};
+  std::vector<FailingView> failing_views{};
 };
 std::string StatusJson(const StatusFacts& facts);
 

@@ -7,46 +7,21 @@
 #include "sqlgateway/storage/remote/subscription.h"
 
 namespace tusk::sql::subscriptions {
-namespace {
-
-constexpr std::chrono::seconds kMonitorInterval{5};
-// A request must not hold up the gateway's stop while the NameNode is down.
-constexpr std::chrono::milliseconds kMonitorTimeout{500};
-
-}  // namespace
 
 SubscriptionMonitor::SubscriptionMonitor(dfs::ClientOptions client, std::string warehouse, observe::Metrics& metrics)
-    : client_(std::move(client)), warehouse_(std::move(warehouse)), metrics_(metrics) {
-  client_.timeout = client_.first_contact = kMonitorTimeout;
+    : warehouse_(std::move(warehouse)), metrics_(metrics) {
   SetMetrics({});
-  thread_ = std::jthread([this](const std::stop_token& stop) { Run(stop); });
+  poller_.emplace(std::move(client), [this](const auto& files) { return ReadAll(*files); });
 }
 
-std::vector<SubscriptionHealth> SubscriptionMonitor::Current() const {
-  const std::lock_guard lock(mutex_);
-  return current_;
-}
-
-void SubscriptionMonitor::Run(const std::stop_token& stop) {
-  std::condition_variable_any signal;
-  while (!stop.stop_requested()) {
-    auto all = ReadAll();
-    std::unique_lock lock(mutex_);
-    if (all.ok()) SetMetrics(current_ = std::move(*all));
-    signal.wait_for(lock, stop, kMonitorInterval, [] { return false; });
-  }
-}
-
-Result<std::vector<SubscriptionHealth>> SubscriptionMonitor::ReadAll() {
-  if (files_ == nullptr) {
-    TUSK_ASSIGN(files_, dfs::FileSystem::Connect(client_));
-  }
-  TUSK_ASSIGN(const std::vector<remote::Subscription> subscriptions, remote::ListSubscriptions(*files_, warehouse_));
+Result<std::vector<SubscriptionHealth>> SubscriptionMonitor::ReadAll(dfs::FileSystem& files) {
+  TUSK_ASSIGN(const std::vector<remote::Subscription> subscriptions, remote::ListSubscriptions(files, warehouse_));
   std::vector<SubscriptionHealth> all;
   for (const remote::Subscription& one : subscriptions) {
-    TUSK_ASSIGN(const auto status, ReadStatus(*files_, remote::SubscriptionFolder(warehouse_, one)));
+    TUSK_ASSIGN(const auto status, ReadStatus(files, remote::SubscriptionFolder(warehouse_, one)));
     all.push_back(JudgeSubscription(one.name, one.enabled, status, Clock::System().WallMillis()));
   }
+  SetMetrics(all);
   return all;
 }
 

@@ -4,11 +4,10 @@
 // Thread: it has one of its own. Current is for any thread.
 #pragma once
 
-#include <condition_variable>
-#include <mutex>
-#include <thread>
+#include <optional>
 
 #include "common/observe/metrics.h"
+#include "dfs/client/poller.h"
 #include "sqlgateway/storage/subscriptions/health.h"
 
 namespace tusk::sql::subscriptions {
@@ -17,20 +16,15 @@ class SubscriptionMonitor {
  public:
   SubscriptionMonitor(dfs::ClientOptions client, std::string warehouse, observe::Metrics& metrics);
 
-  std::vector<SubscriptionHealth> Current() const;
+  std::vector<SubscriptionHealth> Current() const { return poller_->Current(); }
 
  private:
-  void Run(const std::stop_token& stop);
-  Result<std::vector<SubscriptionHealth>> ReadAll();
+  Result<std::vector<SubscriptionHealth>> ReadAll(dfs::FileSystem& files);
   void SetMetrics(const std::vector<SubscriptionHealth>& all);
 
-  dfs::ClientOptions client_;
   const std::string warehouse_;
   observe::Metrics& metrics_;
-  std::shared_ptr<dfs::FileSystem> files_;
-  mutable std::mutex mutex_;
-  std::vector<SubscriptionHealth> current_;
-  std::jthread thread_;
+  std::optional<dfs::Poller<std::vector<SubscriptionHealth>>> poller_;
 };
 
 }  // namespace tusk::sql::subscriptions

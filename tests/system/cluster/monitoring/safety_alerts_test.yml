@@ -53,6 +53,19 @@ tests:
           - {labels: '{alertname="CredentialsRefused", instance="now", severity="warning"}', value: 1}
           - {labels: '{alertname="SqlWorkerInvalidated", instance="now", severity="warning"}', value: 1}
 
+  - interval: 5s  # several gateways and JobTrackers report the same
+    input_series:
+      - {series: 'tusk_sql_failing_views{instance="a"}', values: '1x20'}
+      - {series: 'tusk_sql_failing_views{instance="b"}', values: '1x20'}
+      - {series: 'tusk_jobtracker_running_streams{instance="a"}', values: '1x20'}
+      - {series: 'tusk_jobtracker_running_streams{instance="b"}', values: '1x20'}
+    promql_expr_test:
+      - eval_time: 90s
+        expr: count by (alertname) (ALERTS{area=~"sql|streams", alertstate="firing"})
+        exp_samples:
+          - {labels: '{alertname="ContinuousViewFails"}', value: 1}
+          - {labels: '{alertname="StreamNotRunning"}', value: 1}
+
   - interval: 5s  # the coordinator is dead when Prometheus starts, then answers, then dies while it is known
     input_series:
       - {series: 'up{job="coordinator_seed", instance="first:50081"}', values: '0x5 1x3 0x10'}
