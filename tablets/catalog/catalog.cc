@@ -6,6 +6,7 @@
 #include "common/base/random.h"
 #include "common/base/try.h"
 #include "tablets/catalog/transaction.h"
+#include "tablets/protocol/backup_marker.h"
 
 namespace tusk::tablets {
 namespace {
@@ -132,6 +133,12 @@ Status Catalog::Split(const std::string& tablet, wire::TabletRecord record, cons
 
 Status Catalog::RemoveTablet(const std::string& id) {
   return Transaction(server_).Delete(Below(kTabletsPath, id)).Delete(Below(kCheckpointsPath, id)).Run(client_);
+}
+
+Result<bool> Catalog::IsBeingBackedUp() {
+  const Status found = client_.Get(kBackupMarker).status();
+  if (found.code() != Code::kNotFound) TUSK_TRY(found);
+  return found.ok();
 }
 
 Result<std::vector<std::string>> Catalog::ListLogs() {

@@ -52,6 +52,9 @@ class Catalog {
   Status Split(const std::string& tablet, wire::TabletRecord record, const std::string& row, const wire::Checkpoint& checkpoint);
   Status RemoveTablet(const std::string& id);
 
+  // See protocol/backup_marker.h.
+  Result<bool> IsBeingBackedUp();
+
   // A log is named after its server.
   Result<std::vector<std::string>> ListLogs();
   Result<wire::LogRecord> ReadLog(const std::string& server);

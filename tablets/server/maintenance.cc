@@ -91,6 +91,8 @@ wire::TabletRecord Maintenance::RecordOf(const OpenTablet& open) const {
 }
 
 Status Maintenance::Split(const OpenTablet& open, const std::string& row) {
+  TUSK_ASSIGN(const bool is_backed_up, context_.catalog.IsBeingBackedUp());
+  if (is_backed_up) return OkStatus();
   const wire::TabletRecord record = RecordOf(open);
   TUSK_TRY(GiveUpFrom(
       open, row, [&](const wire::Checkpoint& checkpoint) { return context_.catalog.Split(open.id, record, row, checkpoint); }));
@@ -140,6 +142,8 @@ Status Maintenance::TruncateLog() {
   const std::optional<uint64_t> point = context_.log.TruncationPoint(needed);
   if (!point) return OkStatus();
   TUSK_TRY(context_.catalog.SetFirstSequence(*point));
+  TUSK_ASSIGN(const bool is_backed_up, context_.catalog.IsBeingBackedUp());
+  if (is_backed_up) return OkStatus();
   return context_.log.Truncate(*point);
 }
 

@@ -1,6 +1,7 @@
 #include "tablets/server/open_tablets.h"
 
 #include "common/base/try.h"
+#include "tablets/server/owner_quotas.h"
 
 namespace tusk::tablets {
 
@@ -11,6 +12,7 @@ Status OpenTablets::Execute(const wire::TabletRequest& request, wire::TabletRepl
   if (table == nullptr) return NotFound("the table has just been deleted");
   if (!HasLease()) return lease_ended();
   if (!request.has_measure() && !request.has_await_writes()) TUSK_TRY(table->CheckEnabled());
+  TUSK_TRY(CheckQuota(table->record().owner(), request));
   const Status done = request.has_load() ? Load(open, request.load()) : open.tablet->Execute(*table, request, reply);
   if (const Status failure = done.ok() ? OkStatus() : open.tablet->failure(); !failure.ok()) context_.restart(failure);
   // A result is current if the lease outlasts the reading. That holds for changes too, which may have found nothing to write.
@@ -31,6 +33,22 @@ Status OpenTablets::Load(const OpenTablet& open, const wire::LoadRequest& reques
     if (!committed.ok()) TUSK_TRY(context_.follower.Refresh());
     return committed;
   });
+}
+
+Status OpenTablets::ApplyQuotas() {
+  std::set<std::string> tables;
+  for (const OpenTablet& open : All()) tables.insert(open.table);
+  TUSK_ASSIGN(auto refusals, ChargeOwners(context_, tables));
+  const std::lock_guard lock(mutex_);
+  quota_refusals_ = std::move(refusals);
+  return OkStatus();
+}
+
+Status OpenTablets::CheckQuota(const std::string& owner, const wire::TabletRequest& request) const {
+  if (owner.empty() || !AddsCells(request)) return OkStatus();
+  const std::lock_guard lock(mutex_);
+  const auto refusal = quota_refusals_.find(owner);
+  return refusal == quota_refusals_.end() ? OkStatus() : refusal->second;
 }
 
 Status OpenTablets::RenewLease() {

@@ -47,14 +47,18 @@ class OpenTablets {
   void SetProblems(std::map<std::string, Status> problems);
   std::map<std::string, Status> problems() const;
 
+  // Refuses new cells in the tables of owners whose quota is used up, until the next call.
+  Status ApplyQuotas();
+
  private:
+  Status CheckQuota(const std::string& owner, const wire::TabletRequest& request) const;
   Status Load(const OpenTablet& open, const wire::LoadRequest& request);
 
   const ServerContext& context_;
   Lease lease_;
   mutable std::mutex mutex_;
   std::map<std::string, OpenTablet> tablets_;
-  std::map<std::string, Status> problems_;
+  std::map<std::string, Status> problems_, quota_refusals_;
 };
 
 }  // namespace tusk::tablets

@@ -97,6 +97,7 @@ Status TabletServer::Start() {
   working_threads_.push_back(Repeat("maintain the tablets", milliseconds(100), [this] { return Maintain(); }));
   working_threads_.push_back(
       Repeat("delete unneeded files", collect_interval_, [this] { return CollectGarbage(context_, snapshots_.leases); }));
+  working_threads_.push_back(Repeat("apply the quotas", milliseconds(4000), [this] { return open_.ApplyQuotas(); }));
   LOG(INFO) << "tablet server " << context_.id() << " serves at " << record_.address();
   return OkStatus();
 }
