@@ -8,9 +8,11 @@
 #include <utility>
 
 #include <set>
+#include "common/base/clock.h"
 #include "common/base/try.h"
 #include "sqlgateway/execution/warehouse/changed_rows.h"
 #include "sqlgateway/execution/warehouse/compaction.h"
+#include "sqlgateway/execution/warehouse/dropped_objects.h"
 #include "sqlgateway/execution/warehouse/lock_conflicts.h"
 #include "sqlgateway/execution/warehouse/privilege_changes.h"
 #include "sqlgateway/execution/warehouse/renamed_references.h"
@@ -171,9 +173,12 @@ Result<std::vector<DeferredPrivilegeChange>> ApplyPrivilegesOfNewObjects(Context
 }
 
 // A move to the trash creates directories there, which a full quota refuses. That must not keep a user from dropping a table.
-Status DeleteDropped(Context& context, const std::string& place) {
-  const Status trashed = context.catalog.files().Delete(place, true, dfs::Trash::kUse).status();
-  if (trashed.code() != Code::kQuotaExceeded) return trashed;
+Status DeleteDropped(Context& context, const std::string& place, const std::string& former_place, int64_t time_ms) {
+  const Result<dfs::Removal> trashed = context.catalog.files().Delete(place, true, dfs::Trash::kUse);
+  // Without the mark, UNDROP refuses to choose among objects of one name.
+  if (trashed.ok() && !trashed->trash.empty())
+    (void)MarkAsDropped(context.catalog.files(), trashed->trash, former_place, time_ms).ok();
+  if (trashed.status().code() != Code::kQuotaExceeded) return trashed.status();
   context.Notice("the dropped files bypass the trash, because its quota is full");
   return context.catalog.files().Delete(place, true, dfs::Trash::kSkip).status();
 }
@@ -217,9 +222,12 @@ Status Commit(Context& context, const std::vector<dfs::RenameStep>& file_moves) 
   if (context.committing) context.committing();
   // The gateway's user owns those files, so this is a step of its own. It comes first, because new tables may need new servers.
   if (!transaction.remote_catalog().empty()) TUSK_TRY(context.store_remote_catalog());
-  if (changes.empty() && moves.steps.size() == 1 && moves.dropped.size() == 1 && later.empty()) {
+  const int64_t now_ms = Clock::System().WallMillis();
+  // Under its own name in the trash, a schema would take in the tables that are dropped later from another one of that name.
+  if (changes.empty() && moves.steps.size() == 1 && moves.dropped.size() == 1 && later.empty() &&
+      !transaction.names().front().name.empty()) {
     // One step by itself, and the trash has it under its own name.
-    const Status deleted = DeleteDropped(context, moves.steps[0].from);
+    const Status deleted = DeleteDropped(context, moves.steps[0].from, moves.steps[0].from, now_ms);
     if (deleted.ok()) transaction.Clear();
     if (deleted.code() != Code::kPermissionDenied) return deleted;
   }
@@ -248,7 +256,8 @@ Status Commit(Context& context, const std::vector<dfs::RenameStep>& file_moves) 
   if (changes.empty() && moves.steps.empty()) TUSK_TRY(incomplete);
   // One that stays is in nobody's way.
   for (const std::string& place : moves.dropped) {
-    const Status deleted = DeleteDropped(context, place);
+    const Status deleted =
+        DeleteDropped(context, place, std::ranges::find(moves.steps, place, &dfs::RenameStep::to)->from, now_ms);
     if (deleted.code() == Code::kPermissionDenied) (void)context.names.access().TrashAsGateway(place).ok();
   }
   for (const std::string& place : moves.replaced) (void)files.Delete(place, true, dfs::Trash::kSkip).ok();

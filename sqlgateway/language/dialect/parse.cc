@@ -14,6 +14,7 @@
 #include "sqlgateway/language/dialect/source.h"
 #include "sqlgateway/language/dialect/statements.h"
 #include "sqlgateway/language/dialect/syntax_tree.h"
+#include "sqlgateway/language/dialect/undo_syntax.h"
 #include "sqlgateway/language/dialect/value_rows.h"
 #include "sqlgateway/language/dialect/window_calls.h"
 
@@ -113,6 +114,7 @@ ParsedStatements ParsePostgres(std::string_view original, size_t offset, const V
     if (edits.empty() && files.empty()) {
       TUSK_ASSIGN(edits, RespellModelSyntax(text, offset));
       RespellOptimize(text, &edits);
+      RespellUndo(text, &edits);
       has_extensions = RespellQueryExtensions(text, &edits);
       if (!edits.empty()) continue;
     }

@@ -5,11 +5,15 @@
 #include <map>
 
 #include <cmath>
+#include <set>
 #include <sstream>
 #include "common/base/json_writer.h"
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "dfs/protocol/path.h"
+#include "sqlgateway/storage/tables/deletion_vector.h"
 #include "sqlgateway/storage/tables/log_reader.h"
+#include "sqlgateway/storage/tables/path_text.h"
 
 namespace tusk::sql::tables {
 
@@ -25,6 +29,33 @@ std::string ConfigurationOf(const Metadata& metadata, const std::string& key) {
         std::ranges::find_if(metadata.configuration, [&](const auto& entry) { return text::EqualsIgnoreCase(entry.first, key); });
   return found == metadata.configuration.end() ? "" : found->second;
 }
+
+// Tells which files of a table are still stored, with one listing for each directory. In doubt they are.
+class StoredFiles {
+ public:
+  StoredFiles(dfs::FileSystem& fs, std::string folder) : fs_(fs), folder_(std::move(folder)) {}
+
+  bool Has(const std::string& logged_path) {
+    const std::string path = AbsolutePath(folder_, logged_path);
+    const auto [known, is_new] = names_.try_emplace(std::string(dfs::PathParent(path)));
+    if (is_new) known->second = NamesIn(known->first);
+    return !known->second || known->second->contains(std::string(dfs::PathName(path)));
+  }
+
+ private:
+  std::optional<std::set<std::string>> NamesIn(const std::string& directory) const {
+    std::set<std::string> names;
+    const auto files = fs_.List(directory);
+    if (files.status().code() == Code::kNotFound) return names;
+    if (!files.ok()) return std::nullopt;
+    for (const dfs::FileStatus& file : *files) names.emplace(dfs::PathName(file.path));
+    return names;
+  }
+
+  dfs::FileSystem& fs_;
+  const std::string folder_;
+  std::map<std::string, std::optional<std::set<std::string>>> names_;
+};
 
 // The lines that count, as they were written: what this program does not know stays in them.
 class LineReplay {
@@ -51,7 +82,7 @@ class LineReplay {
       const std::string vector = DeletionVectorId(removal.file.deletion_vector);
       const auto file_there = files_.find(removal.file.path);
       if (file_there != files_.end() && file_there->second.vector == vector) files_.erase(file_there);
-      tombstones_[{std::move(removal.file.path), vector}] = {line, removal.deleted_ms};
+      tombstones_[{std::move(removal.file.path), vector}] = {line, removal.deleted_ms, std::move(removal.file.deletion_vector)};
     }
     for (auto& [addition, line] : added) {
       std::string vector = DeletionVectorId(addition.file.deletion_vector);
@@ -61,7 +92,7 @@ class LineReplay {
     return sidecars;
   }
 
-  std::string Lines(int64_t now_ms, size_t* count) const {
+  std::string Lines(int64_t now_ms, StoredFiles stored, size_t* count) const {
     const int64_t kept_ms = IntervalSetting(metadata_, "delta.deletedFileRetentionDuration", 7 * kDayMillis);
     std::string lines;
     const auto add = [&](std::string_view line) {
@@ -74,7 +105,9 @@ class LineReplay {
     for (const auto& [key, line] : others_) add(line);
     for (const auto& [path, file] : files_) add(file.line);
     for (const auto& [key, tombstone] : tombstones_) {
-      if (tombstone.deleted_ms + kept_ms >= now_ms) add(tombstone.line);
+      // For a week, only its tombstone lets VACUUM tell a removed file from one of an open transaction.
+      const int64_t age_ms = now_ms - std::max<int64_t>(tombstone.deleted_ms, 0);
+      if (age_ms <= kept_ms || (age_ms <= 7 * kDayMillis && AwaitsVacuum(key.first, tombstone, stored))) add(tombstone.line);
     }
     return lines;
   }
@@ -89,7 +122,16 @@ class LineReplay {
   struct Tombstone {
     std::string_view line;
     int64_t deleted_ms = 0;
+    std::string deletion_vector;
   };
+
+  bool AwaitsVacuum(const std::string& path, const Tombstone& tombstone, StoredFiles& stored) const {
+    if (!files_.contains(path) && stored.Has(path)) return true;
+    if (tombstone.deletion_vector.empty()) return false;
+    const auto vector = ParseDeletionVector(tombstone.deletion_vector);
+    return vector.ok() && !vector->path.empty() && stored.Has(vector->path);
+  }
+
   std::string_view protocol_, metadata_line_;
   Metadata metadata_;
   std::map<std::string, std::string_view> others_;
@@ -144,7 +186,7 @@ Status WriteCheckpoint(dfs::FileSystem& fs, const std::string& folder, const Che
     TUSK_TRY(replay.Apply(texts.emplace_back(std::move(lines)), LogFolder(folder) + "/" + commit.name));
   }
   size_t actions = 0;
-  const std::string lines = replay.Lines(NewestTime(listed.files), &actions);
+  const std::string lines = replay.Lines(NewestTime(listed.files), {fs, folder}, &actions);
   const std::string unfinished = LogFolder(folder) + "/" + UnfinishedName();
   const std::string final_path = LogFolder(folder) + "/" + CheckpointName(version);
   Status written = format.write(unfinished, lines);

@@ -155,7 +155,10 @@ Status Dropper::DropRelation(const dialect::Name& name) {
     TUSK_TRY(RequireMayDrop(work_, *letters));
     TUSK_TRY(DropRelation({letters->schema, letters->name}));
   }
-  if (const auto marker = MarkerOf(work_, *found))
+  // Gateways find a continuous view by its marker, also when its directory is moved back from the trash.
+  const bool is_continuous = kind == ObjectKind::kMaterializedView &&
+                             work_.catalog.files().Stat(found->folder + "/" + std::string(catalog::kViewStateDirectory)).ok();
+  if (const auto marker = MarkerOf(work_, *found); marker && !is_continuous)
     work_.transaction.Add({warehouse::NameChange::Kind::kDrop, marker->schema, marker->name});
   const warehouse::TableChange* const made = work_.transaction.Find(found->folder);
   const bool has_no_name_yet = made != nullptr && made->base < 0 && warehouse::IsHiddenPath(found->folder);

@@ -9,6 +9,7 @@
 #include "sqlgateway/server/worker/authorize.h"
 #include "sqlgateway/server/worker/operations/operations.h"
 #include "sqlgateway/server/worker/operations/optimize.h"
+#include "sqlgateway/server/worker/operations/undo.h"
 #include "sqlgateway/storage/catalog/file_names.h"
 #include "sqlgateway/storage/tables/vacuum.h"
 #include "sqlgateway/values/protocol/worker_link.h"
@@ -94,6 +95,7 @@ Result<Outcome> Run(Work& work, const dialect::Maintain& maintain) {
     for (const dialect::Name& name : maintain.tables) TUSK_TRY(work.names.Get(name).status());
     return Outcome{"ANALYZE"};
   }
+  if (const auto undo = dialect::UndoOf(maintain)) return RunUndo(work, *undo);
   const std::optional<dialect::Optimize> optimize = dialect::OptimizeOf(maintain);
   // Its commit says that all rows stay, which holds for nothing else.
   if (work.state.transaction != 'I' || !work.transaction.empty())

@@ -1,0 +1,98 @@
+#include "sqlgateway/server/worker/operations/undo.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <set>
+
+#include "common/base/try.h"
+#include "common/text/ascii.h"
+#include "common/text/sql_template.h"
+#include "sqlgateway/execution/warehouse/data_files.h"
+#include "sqlgateway/execution/warehouse/dropped_objects.h"
+#include "sqlgateway/execution/warehouse/field_properties.h"
+#include "sqlgateway/execution/warehouse/table_properties.h"
+#include "sqlgateway/server/worker/settings.h"
+#include "sqlgateway/storage/tables/schema_text.h"
+
+namespace tusk::sql::worker {
+namespace {
+
+Result<tables::SnapshotPtr> VersionToRestore(Work& work, const std::string& folder, const dialect::Undo& undo) {
+  if (undo.kind == dialect::Undo::Kind::kRestoreVersion) {
+    if (undo.argument.empty() || !std::ranges::all_of(undo.argument, text::IsDigit))
+      return Refuse(sqlstate::kSyntaxError, "a version is a whole number, not " + undo.argument);
+    return tables::AtVersion(work.catalog.files(), folder, work.catalog.format(),
+                             std::strtoll(undo.argument.c_str(), nullptr, 10));
+  }
+  TUSK_ASSIGN(const auto rows,
+              warehouse::ReadAllRows(work, FormatSql("SELECT epoch_ms(tusk_input({}, {}))", SqlString(undo.argument),
+                                                     SqlString(types::TypeText({types::oid::kTimestampTz})))));
+  return tables::AtTime(work.catalog.files(), folder, work.catalog.format(),
+                        std::strtoll(rows.at(0).at(0).value_or("0").c_str(), nullptr, 10));
+}
+
+bool IsSameColumn(const tables::Field& a, const tables::Field& b) {
+  return a.name == b.name && a.type == b.type && warehouse::TypeName(a) == warehouse::TypeName(b) &&
+         tables::PhysicalName(a) == tables::PhysicalName(b);
+}
+
+// Returns the files of `of` that `other` lacks, or has with other rows deleted.
+std::vector<tables::DataFile> FilesOnlyIn(const tables::Snapshot& of, const tables::Snapshot& other) {
+  std::set<std::pair<std::string_view, std::string_view>> known;
+  for (const tables::DataFile& file : other.files) known.emplace(file.path, file.deletion_vector);
+  std::vector<tables::DataFile> files;
+  for (const tables::DataFile& file : of.files) {
+    if (!known.contains({file.path, file.deletion_vector})) files.push_back(file);
+  }
+  return files;
+}
+
+// Rows that have been removed are written again, so they meet today's constraints, and a concurrent VACUUM cannot take them away.
+Status RestoreVersion(Work& work, const dialect::Undo& undo) {
+  namespace privilege = catalog::privilege;
+  TUSK_ASSIGN(const warehouse::Target target,
+              warehouse::OpenForWrite(work, undo.name, privilege::kSelect | privilege::kInsert | privilege::kDelete));
+  const tables::Metadata& metadata = target.snapshot->metadata;
+  if (!warehouse::AttachedPartitionsOf(metadata).empty())
+    return Refuse(sqlstate::kNotSupported, "cannot restore a table with attached partitions", "Restore each partition.");
+  const auto version = VersionToRestore(work, target.relation.folder, undo);
+  if (version.status().code() == Code::kNotFound)
+    return Refuse("22023", "cannot restore " + undo.name.name + ": " + version.status().message());
+  TUSK_TRY(version.status());
+  const warehouse::Target before{target.relation, *version};
+  if (!std::ranges::equal(before.snapshot->metadata.fields, metadata.fields, IsSameColumn)) {
+    return Refuse(sqlstate::kNotSupported, "cannot restore " + undo.name.name + ", because its columns have changed since",
+                  FormatSql("Copy that version with CREATE TABLE ... AS TABLE {}.",
+                            SqlName(undo.name.name + "@" + std::to_string(before.snapshot->version))));
+  }
+  warehouse::Written written;
+  if (auto lost = FilesOnlyIn(*before.snapshot, *target.snapshot); !lost.empty()) {
+    const std::string rows = FormatSql("SELECT {} FROM {}", RawSql(warehouse::ColumnList(metadata)),
+                                       RawSql(warehouse::StoredRowsWithScales(work, before, std::move(lost))));
+    TUSK_ASSIGN(written, warehouse::WriteRows(work, target, warehouse::FittedRows(target, rows)));
+  }
+  std::vector<std::string> removed;
+  for (const tables::DataFile& file : FilesOnlyIn(*target.snapshot, *before.snapshot)) removed.push_back(file.path);
+  warehouse::AddChange(work, target, std::move(written), std::move(removed), "RESTORE", /*depends_on_all_rows=*/true);
+  return OkStatus();
+}
+
+}  // namespace
+
+Result<Outcome> RunUndo(Work& work, const dialect::Undo& undo) {
+  using Kind = dialect::Undo::Kind;
+  const std::string tag = undo.kind == Kind::kUndrop ? "UNDROP" : undo.kind == Kind::kPurge ? "PURGE" : "RESTORE";
+  if (work.state.transaction != 'I' || !work.transaction.empty())
+    return Refuse(sqlstate::kActiveTransaction, tag + " cannot run inside a transaction block");
+  if (SettingOf(work.state, "transaction_read_only") == "on")
+    return Refuse(sqlstate::kReadOnly, "cannot execute " + tag + " in a read-only transaction");
+  switch (undo.kind) {
+    case Kind::kUndrop: TUSK_TRY(Undrop(work, undo.argument, undo.name)); break;
+    case Kind::kRestoreDirectory: TUSK_TRY(RestoreFromDirectory(work, undo.name, undo.argument)); break;
+    case Kind::kPurge: TUSK_TRY(warehouse::PurgeDropped(work.catalog.files(), work.catalog.warehouse())); break;
+    default: TUSK_TRY(RestoreVersion(work, undo));
+  }
+  return Outcome{tag};
+}
+
+}  // namespace tusk::sql::worker

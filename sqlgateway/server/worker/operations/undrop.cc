@@ -1,0 +1,213 @@
+// Gives a name again to an object in the trash, or to a table from a backup.
+#include <algorithm>
+#include <set>
+
+#include "common/base/try.h"
+#include "common/text/ascii.h"
+#include "dfs/protocol/path.h"
+#include "sqlgateway/execution/warehouse/dropped_objects.h"
+#include "sqlgateway/execution/warehouse/field_properties.h"
+#include "sqlgateway/execution/warehouse/table_properties.h"
+#include "sqlgateway/server/worker/authorize.h"
+#include "sqlgateway/server/worker/marked_commit.h"
+#include "sqlgateway/server/worker/operations/dependents.h"
+#include "sqlgateway/server/worker/operations/undo.h"
+#include "sqlgateway/server/worker/table_parts.h"
+#include "sqlgateway/storage/rowlog/dead_letters.h"
+#include "sqlgateway/storage/tables/keys.h"
+
+namespace tusk::sql::worker {
+namespace {
+
+constexpr uint64_t kMaxDroppedDefinitionBytes = 64 << 20;
+
+Status NotInTrash(const std::string& noun, const std::string& name) {
+  return Refuse(noun == "schema" ? sqlstate::kUndefinedSchema : sqlstate::kUndefinedTable,
+                "your trash has no " + noun + " \"" + name + "\"",
+                "Only the user who has dropped it can bring it back, for as long as undo.keep or dfs.trash_interval says.");
+}
+
+Status CheckNameIsFree(Work& work, const dialect::Name& name) {
+  TUSK_TRY(catalog::CheckName(name.name));
+  if (name.schema == catalog::kTemporary) return Refuse(sqlstate::kNotSupported, "cannot bring back a temporary object");
+  TUSK_TRY(RequireCreate(work, name.schema));
+  TUSK_ASSIGN(const auto taken, work.names.Find(name));
+  return taken ? Refuse(sqlstate::kDuplicateTable, "relation \"" + name.name + "\" already exists", "Rename it first.")
+               : OkStatus();
+}
+
+Status CommitMoves(Work& work, std::vector<dfs::RenameStep> moves) {
+  TUSK_TRY(CommitWithMarker(work, std::move(moves)));
+  return warehouse::InvalidateDependencyIndex(work.names);
+}
+
+// Collects an object with all that belongs to it, and checks what they refer to.
+class Undropper {
+ public:
+  Undropper(Work& work, int64_t time_ms) : work_(work), files_(work.catalog.files()), time_ms_(time_ms) {}
+
+  // Returns the noun of the object.
+  Result<std::string> Add(const dialect::Name& name, const dfs::FileStatus& file) {
+    TUSK_TRY(CheckNameIsFree(work_, name));
+    names_.insert(name);
+    moves_.push_back({file.path, work_.catalog.FolderOf(name.schema, name.name)});
+    if (file.is_directory) return AddTable(name, file.path);
+    TUSK_ASSIGN(const std::string text, dfs::ReadWholeFile(files_, file.path, kMaxDroppedDefinitionBytes));
+    TUSK_ASSIGN(catalog::Definition definition, catalog::ParseDefinition(text));
+    warehouse::EditTexts(&definition, [this](const warehouse::StoredText* stored) { texts_.push_back(*stored); });
+    switch (definition.kind) {
+      case catalog::Definition::Kind::kTable: return AddTable(name, definition.location);
+      case catalog::Definition::Kind::kView: return std::string("view");
+      case catalog::Definition::Kind::kSequence:
+        TUSK_TRY(files_.Stat(definition.location).status().WithContext("the position of the sequence " + name.name + " is gone"));
+        return std::string("sequence");
+      default:
+        // DROP may have deleted its files, and it would then seem to be empty.
+        return Refuse(sqlstate::kNotSupported, "cannot undrop " + name.name + ", which is an external table", "Create it again.");
+    }
+  }
+
+  Status Commit() {
+    for (const warehouse::StoredText& text : texts_) {
+      for (const dialect::Reference& reference : warehouse::ReferencesOf(text)) TUSK_TRY(CheckReference(text, reference));
+    }
+    return CommitMoves(work_, moves_);
+  }
+
+ private:
+  Result<std::string> AddTable(const dialect::Name& name, const std::string& folder) {
+    TUSK_ASSIGN(const tables::SnapshotPtr table, tables::Latest(files_, folder, work_.catalog.format()));
+    tables::Metadata metadata = table->metadata;
+    warehouse::EditTexts(&metadata, [this](const warehouse::StoredText* stored) { texts_.push_back(*stored); });
+    TUSK_TRY(MarkIfDependent(work_, name, metadata));
+    for (const tables::Field& field : metadata.fields) {
+      for (const std::string& sequence : warehouse::OwnedSequencesOf(field)) TUSK_TRY(AddPart({name.schema, sequence}, true));
+    }
+    for (const auto& partition : warehouse::AttachedPartitionsOf(metadata)) TUSK_TRY(AddPart(partition.table, true));
+    TUSK_TRY(AddPart({name.schema, name.name + std::string(rowlog::kDeadLetterSuffix)}, false));
+    return std::string(warehouse::MaterializedViewOf(metadata) ? "materialized view" : "table");
+  }
+
+  Status AddPart(const dialect::Name& name, bool is_required) {
+    if (names_.contains(name)) return OkStatus();
+    TUSK_ASSIGN(const auto found, warehouse::FindDropped(files_, work_.catalog.FolderOf(name.schema, name.name)));
+    const auto part = std::ranges::find(found, time_ms_, &warehouse::DroppedObject::time_ms);
+    if (part != found.end()) return Add(name, part->file).status();
+    return is_required ? Refuse(sqlstate::kUndefinedTable, name.name + " belongs to it, but is not in the trash with it",
+                                FromDirectoryHint())
+                       : OkStatus();
+  }
+
+  Status CheckReference(const warehouse::StoredText& text, const dialect::Reference& reference) {
+    using Role = warehouse::StoredText::Role;
+    dialect::Name name = reference.name;
+    if (text.role == Role::kColumnType) {
+      name.name.insert(0, catalog::kTypeFile);
+    } else if (reference.kind != dialect::Reference::Kind::kRelation || names_.contains(name)) {
+      return OkStatus();
+    }
+    if (name.schema.empty() || name.schema == "pg_catalog" || name.schema == "information_schema") return OkStatus();
+    if (text.role == Role::kPartitionParent)
+      return Refuse(sqlstate::kNotSupported, "cannot undrop a partition without its table " + name.name, FromDirectoryHint());
+    TUSK_ASSIGN(const auto found, work_.names.Find(name));
+    if (!found)
+      return Refuse(sqlstate::kUndefinedTable,
+                    "it depends on " + warehouse::QualifiedName(reference.name) + ", which does not exist",
+                    "Undrop or create that first.");
+    if (text.role == Role::kForeignKey)
+      work_.notices.push_back({"01000", "the rows have not been checked against the foreign key " + text.part + " again"});
+    return OkStatus();
+  }
+
+  std::string FromDirectoryHint() const {
+    return "RESTORE TABLE ... FROM makes a table of its own of " + moves_.front().from + ".";
+  }
+
+  Work& work_;
+  dfs::FileSystem& files_;
+  const int64_t time_ms_;
+  std::set<dialect::Name> names_;
+  std::vector<dfs::RenameStep> moves_;
+  std::vector<warehouse::StoredText> texts_;
+};
+
+Status UndropSchema(Work& work, const dialect::Name& name) {
+  if (!name.schema.empty()) return Refuse(sqlstate::kSyntaxError, "the name of a schema has no dot");
+  TUSK_TRY(catalog::CheckName(name.name));
+  TUSK_ASSIGN(const bool is_taken, work.names.SchemaExists(name.name));
+  if (is_taken) return Refuse(sqlstate::kDuplicateSchema, "schema \"" + name.name + "\" already exists", "Rename it first.");
+  const std::string place = work.catalog.FolderOf(name.name);
+  TUSK_ASSIGN(const auto found, warehouse::FindDropped(work.catalog.files(), place));
+  // A directory without a mark only holds the schema's dropped tables.
+  if (found.empty() || found.front().time_ms == 0) return NotInTrash("schema", name.name);
+  return CommitMoves(work, {{found.front().file.path, place}});
+}
+
+// The original may still exist, and its sequences and its place among partitions are not the copy's.
+Status DetachCopy(Work& work, tables::Metadata* metadata) {
+  for (tables::Field& field : metadata->fields) {
+    for (const std::string& sequence : warehouse::OwnedSequencesOf(field)) {
+      work.Notice("column \"" + field.name + "\" is no longer numbered by the sequence " + sequence);
+      warehouse::SetIdentity('\0', &field);
+      TUSK_TRY(SetColumnDefault(work, "", &field));
+      warehouse::SetOwnedBy(sequence, false, &field);
+    }
+  }
+  for (const tables::ForeignKey& key : tables::ForeignKeysOf(*metadata)) {
+    work.Notice("the foreign key " + key.name + " is left out");
+    tables::EraseForeignKey(key.name, metadata);
+  }
+  if (warehouse::PartitionParentOf(*metadata)) work.Notice("the table is no longer a partition");
+  warehouse::SetPartitionParent(std::nullopt, metadata);
+  return OkStatus();
+}
+
+}  // namespace
+
+Status Undrop(Work& work, const std::string& noun, const dialect::Name& name) {
+  if (noun == "schema") return UndropSchema(work, name);
+  if (!name.schema.empty()) TUSK_TRY(work.names.SchemaForNew(name).status());
+  for (const std::string& schema : name.schema.empty() ? work.names.Path() : std::vector{name.schema}) {
+    TUSK_ASSIGN(const auto found, warehouse::FindDropped(work.catalog.files(), work.catalog.FolderOf(schema, name.name)));
+    if (found.empty()) continue;
+    if (found.size() > 1 && found.back().time_ms == 0)
+      return Refuse(sqlstate::kNotSupported, "cannot tell whether " + found.back().file.path + " was dropped last",
+                    "Move the right one back with `tusk dfs -mv`.");
+    Undropper undropper(work, found.front().time_ms);
+    TUSK_ASSIGN(const std::string actual, undropper.Add({schema, name.name}, found.front().file));
+    if (actual == noun) return undropper.Commit();
+    return Refuse(sqlstate::kWrongObjectType, "\"" + name.name + "\" was not a " + noun,
+                  "Use UNDROP " + text::ToUpper(actual) + ".");
+  }
+  return NotInTrash(noun, name.name);
+}
+
+Status RestoreFromDirectory(Work& work, const dialect::Name& name, const std::string& directory) {
+  TUSK_ASSIGN(const std::string schema, work.names.SchemaForNew(name));
+  TUSK_TRY(CheckNameIsFree(work, {schema, name.name}));
+  TUSK_ASSIGN(const std::string path, dfs::NormalizePath(directory));
+  TUSK_ASSIGN(const dfs::FileStatus file, work.catalog.files().StatLink(path));
+  // Any other directory may be that of a table with a name.
+  if (!file.is_directory || !(dfs::IsInTrash(path) || dfs::PathName(path).starts_with(".restored-")))
+    return Refuse("22023", path + " is neither a directory in a trash nor one whose name begins with .restored-");
+  // A transaction takes a directory with the hidden name of a dropped table for a new table of its own.
+  const std::string folder = warehouse::IsHiddenPath(path)
+                                 ? dfs::JoinDfsPath(dfs::PathParent(path), ".restored-" + std::string(dfs::PathName(path)))
+                                 : path;
+  TUSK_ASSIGN(const tables::SnapshotPtr found, tables::Latest(work.catalog.files(), path, work.catalog.format()));
+  if (!warehouse::AttachedPartitionsOf(found->metadata).empty())
+    return Refuse(sqlstate::kNotSupported, path + " is a table with attached partitions, which has no rows of its own",
+                  "Restore each partition.");
+  tables::Metadata metadata = found->metadata;
+  TUSK_TRY(DetachCopy(work, &metadata));
+  TUSK_TRY(MarkIfDependent(work, {schema, name.name}, metadata));
+  if (folder != path) TUSK_TRY(work.catalog.files().Rename(path, folder, dfs::Existing::kRefuse));
+  if (metadata != found->metadata) {
+    const catalog::Relation relation{schema, name.name, 1, file.owner, file.mode, folder};
+    TUSK_ASSIGN(const tables::SnapshotPtr table, work.names.Snapshot(relation));
+    warehouse::ChangeMetadata(work, {relation, table}, std::move(metadata), "RESTORE");
+  }
+  return CommitMoves(work, {{folder, work.catalog.FolderOf(schema, name.name)}});
+}
+
+}  // namespace tusk::sql::worker
