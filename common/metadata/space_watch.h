@@ -24,6 +24,7 @@ class SpaceWatch {
   // Measures the disk with one system call, and logs a change of state. If the measurement fails, the state stays as it is.
   void Update();
   bool full() const { return full_; }
+  bool has_room_to_delete() const { return available_bytes_ >= reserve_bytes_ / 2; }
   // Returns the cause and the remedy, or an empty string while there is room.
   std::string reason() const;
   // Returns kNoSpace with the reason while the disk is full.

@@ -3,6 +3,7 @@ tusk_library(dfs_client
     admin.cc
     agreed_length.cc
     atomic_file.cc
+    backup_calls.cc
     block_checksum.cc
     block_reader.cc
     block_repair.cc

@@ -56,6 +56,7 @@ struct CoreOptions {
   uint32_t max_blocks_per_file = 10'000;
   uint32_t list_limit = 1000;
   std::chrono::milliseconds trash_interval{0};  // how long deleted files stay in the trash; 0: there is none
+  std::string trash_scope;  // if not empty, the trash takes only the children and grandchildren of this directory
   std::chrono::milliseconds trash_checkpoint_interval{0};
   std::chrono::milliseconds access_time_precision{3'600'000};  // 0: reading leaves no trace
   BlockManager::Options blocks;

@@ -14,7 +14,7 @@ hadoop::Backend::Role HadoopBackend::role() const {
 
 std::chrono::milliseconds HadoopBackend::trash_interval() const {
   const Core* const core = core_();
-  return core == nullptr ? std::chrono::milliseconds(0) : core->options.trash_interval;
+  return core == nullptr || !core->options.trash_scope.empty() ? std::chrono::milliseconds(0) : core->options.trash_interval;
 }
 
 InodeId HadoopBackend::FileOf(BlockId block) const {

@@ -7,7 +7,9 @@
 #include "common/observe/logging.h"
 #include "common/observe/settings.h"
 #include "dfs/namenode/image/snapshots.h"
+#include "dfs/protocol/path.h"
 #include "dfs/protocol/settings.h"
+#include "dfs/protocol/undo_settings.h"
 
 namespace tusk::dfs::namenode {
 
@@ -29,6 +31,13 @@ CoreOptions OptionsFrom(const config::Config& config) {
   options.list_limit = static_cast<uint32_t>(config.Get(kListLimit));
   options.trash_interval = config.Get(kTrashInterval);
   options.trash_checkpoint_interval = config.Get(kTrashCheckpointInterval);
+  const Result<std::string> warehouse = NormalizePath(config.Has(kUndoWarehouse) ? config.Get(kUndoWarehouse) : "");
+  if (options.trash_interval.count() == 0 && warehouse.ok()) {
+    options.trash_interval = config.Get(kUndoKeep);
+    options.trash_scope = *warehouse;
+    if (options.trash_checkpoint_interval.count() == 0)
+      options.trash_checkpoint_interval = std::min<std::chrono::milliseconds>(options.trash_interval, std::chrono::hours(1));
+  }
   options.blocks.min_replication = static_cast<uint32_t>(config.Get(kMinReplication));
   options.blocks.streams = static_cast<uint32_t>(config.Get(kReplicationStreams));
   options.blocks.dead_after = config.Get(kDataNodeDeadAfter);
@@ -57,6 +66,7 @@ void TakeLiveOptions(const config::Config& config, Core& core) {
   core.options.list_limit = now.list_limit;
   core.options.trash_interval = now.trash_interval;
   core.options.trash_checkpoint_interval = now.trash_checkpoint_interval;
+  core.options.trash_scope = now.trash_scope;
   core.trash.SetIntervals(now.trash_interval, now.trash_checkpoint_interval);
   core.options.permissions = now.permissions;
   core.options.supergroup = now.supergroup;

@@ -141,7 +141,7 @@ void Member::Tick() {
 void Member::CheckSpace() {
   space_.Update();
   const std::string reason = space_.reason();
-  core_->safe_mode.SetDiskFull(reason);
+  core_->safe_mode.SetDiskFull(reason, space_.has_room_to_delete());
   if (std::exchange(unfit_reason_, reason) != reason) group_.SetUnfit(reason);
 }
 

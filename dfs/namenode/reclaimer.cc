@@ -30,7 +30,7 @@ void Reclaimer::Load(const View& view) {
 
 Task<bool> Reclaimer::Step(Core& core) {
   const std::set<uint64_t>& snapshots = core.state->snapshots().deleted();
-  if ((roots_.empty() && snapshots.empty()) || !core.leads() || core.safe_mode.on()) co_return false;
+  if ((roots_.empty() && snapshots.empty()) || !core.leads() || !core.safe_mode.allows_deletion()) co_return false;
   std::vector<InodeId> taken;
   while (!roots_.empty() && taken.size() < kRootsPerEntry) taken.push_back(roots_.extract(roots_.begin()).value());
   const auto answer = co_await ProposeOwn(core, [&](edit::Edit::Builder edit) {

@@ -12,6 +12,9 @@ struct DataRequest {
     replica @3 :ReplicaQuery;
     open @4 :OpenLocal;
     copy @6 :CopyReplica;
+    # Acknowledge no write until another message comes, or for so many milliseconds. One reply says that the hold has begun, and one
+    # answers that message if it has lasted. The token is one to copy block 0.
+    hold @8 :UInt32;
   }
   token @5 :Data;               # right to do this (dfs/protocol/block_token.h); refused without: permissionDenied
   trace @7 :UInt32;             # the last 32 bits of the id of the request that this is for; 0: none

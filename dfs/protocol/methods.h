@@ -101,6 +101,10 @@ inline constexpr NameNodeMethod<wire::OpenFilesRequest, wire::OpenFilesReply> kO
 inline constexpr NameNodeMethod<wire::FindBlockRequest, wire::FindBlockReply> kFindBlock{63, "find_block", "findBlock"};
 inline constexpr NameNodeMethod<wire::MetaSaveRequest, wire::MetaSaveReply> kMetaSave{64, "meta_save", "metaSave"};
 inline constexpr NameNodeMethod<wire::SettingsRequest, wire::SettingsReply> kSettings{65, "settings", "settings"};
+inline constexpr NameNodeMethod<wire::PrepareBackupRequest, wire::PrepareBackupReply> kPrepareBackup{56, "prepare_backup",
+                                                                                                     "prepareBackup"};
+inline constexpr NameNodeMethod<wire::RestoreInodesRequest, wire::RestoreInodesReply> kRestoreInodes{57, "restore_inodes",
+                                                                                                     "restoreInodes"};
 
 // DataNodes.
 inline constexpr NameNodeMethod<wire::RegisterRequest, wire::RegisterReply> kRegister{50, "register", ""};
@@ -121,7 +125,7 @@ using NameNodeMethods =
                kServerDefaults, kBalancer, kSaveNamespace, kSetPermission, kSetOwner, kCheckAccess, kSetAcl, kGetAcl, kSetXattr,
                kGetXattrs, kSetQuota, kSnapshot, kListSnapshots, kSnapshotDiff, kExpunge, kSetUserQuota, kUserQuotas,
                kSetStoragePolicy, kSatisfyStoragePolicy, kCreateSymlink, kRenameAll, kRefreshNodes, kTellDataNode, kOpenFiles,
-               kFindBlock, kMetaSave, kSettings, kRegister, kHeartbeat, kBlockReport, kBlockEvents, kCommitRecovery,
-               kAwaitOrders>;
+               kFindBlock, kMetaSave, kSettings, kRegister, kHeartbeat, kBlockReport, kBlockEvents, kCommitRecovery, kAwaitOrders,
+               kPrepareBackup, kRestoreInodes>;
 
 }  // namespace tusk::dfs

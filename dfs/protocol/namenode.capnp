@@ -627,3 +627,32 @@ struct UserQuotasReply {
   more @1 :Bool;
   uncounted @2 :UInt64;     # about as many names are not in the figures yet
 }
+
+struct PrepareBackupRequest { caller @0 :Types.CallerId; }  # errors: permissionDenied (not the superuser)
+struct PrepareBackupReply {
+  clusterId @0 :UInt64;
+  nextInode @1 :UInt64;
+  holdToken @2 :Data;  # for DataRequest.hold
+  struct Quota { directory @0 :UInt64; names @1 :Int64; space @2 :Int64; }
+  quotas @3 :List(Quota);
+}
+
+struct RestoreInodesRequest {  # errors: permissionDenied (not the superuser), notFound (a parent), failedPrecondition (a number is not free)
+  struct Entry {               # a directory, a symlink or an empty file; one that exists only gets the owner, group, mode and times
+    path @0 :Text;
+    inode @1 :UInt64;          # 0: the next one
+    isDirectory @2 :Bool;
+    symlink @3 :Text;
+    owner @4 :Text;
+    group @5 :Text;
+    mode @6 :UInt16;
+    modifiedMs @7 :Int64;
+    accessedMs @8 :Int64;
+    replication @9 :UInt16;
+    blockSize @10 :UInt64;
+  }
+  caller @0 :Types.CallerId;
+  nextInode @1 :UInt64;        # new inodes get at least this number from now on
+  entries @2 :List(Entry);     # at most 1000
+}
+struct RestoreInodesReply {}

@@ -216,6 +216,14 @@ std::vector<std::string> Seeds() {
     });
   }
   Add(&files, [](edit::Edit::Builder edit) {
+    auto restore = edit.initRestoreInodes();
+    Inode directory;
+    directory.is_directory = true;
+    auto entry = restore.initEntries(1)[0];
+    entry.setPath(DataOf("/restored"));
+    entry.setRecord(DataOf(Encode(directory)));
+  });
+  Add(&files, [](edit::Edit::Builder edit) {
     auto synced = edit.initNoteSynced(1)[0];
     synced.setInode(3);
     auto block = synced.initBlock();

@@ -87,6 +87,7 @@ class Receiver {
         down.connection->Keep();
       }
     }
+    context_.hold->Pass([] {});
     TUSK_TRY(up.ReplyAndAcknowledge(Replica(), writer_->chunk_bytes(), ack));
     if (ack.code == Code::kOk) return OkStatus();
     context_.metrics.pipelines_failed.Increment();
@@ -136,7 +137,7 @@ class Receiver {
     }
     const size_t below = std::max<size_t>(request_.getTargets().size(), 1) - 1;
     AckRelay acks(up_, down_ ? &down_->socket() : nullptr, PeerTimeout(context_, below), std::move(waited));
-    acks.OnAcked([this](uint64_t end) { writer_->Show(end); });
+    acks.OnAcked([this](uint64_t end) { context_.hold->Pass([&] { writer_->Show(end); }); });
     const ActiveWrites::Entry active(*context_.writes, block_, [this](DataNodeId blamed) {
       blamed_ = blamed.value();
       up_.Interrupt();

@@ -37,6 +37,7 @@ Wanted WantedBy(wire::DataRequest::Reader request) {
       const bool look = request.getReplica().getAction() == wire::ReplicaQuery::Action::LOOK;
       return {BlockId(request.getReplica().getBlock().getId()), look ? uint8_t{kReadAccess | kCopyAccess} : uint8_t{kCopyAccess}};
     }
+    case wire::DataRequest::HOLD: return {BlockId(), kCopyAccess};
     case wire::DataRequest::COPY: return {BlockId(request.getCopy().getBlock().getId()), kCopyAccess};
     case wire::DataRequest::OPEN: return {BlockId(request.getOpen().getBlock().getId()), kReadAccess};
   }
@@ -44,9 +45,21 @@ Wanted WantedBy(wire::DataRequest::Reader request) {
 }
 
 std::string NameOf(wire::DataRequest::Reader request) {
-  static constexpr const char* kNames[] = {"write", "read", "checksum", "replica", "open", "copy"};
+  static constexpr const char* kNames[] = {"write", "read", "checksum", "replica", "open", "copy", "hold"};
   const auto which = static_cast<size_t>(request.which());
   return std::string(which < std::size(kNames) ? kNames[which] : "?") + " blk_" + std::to_string(WantedBy(request).block.value());
+}
+
+Status HoldWrites(PipelineContext& context, net::Socket& socket, std::chrono::milliseconds limit) {
+  {
+    const WriteHold::Scope held(*context.hold);
+    TUSK_TRY(WriteErrorReply(socket, OkStatus()));
+    // A longer hold would fail the pipelines.
+    TUSK_TRY(
+        AwaitReadable(socket, std::min(limit, context.timeout / 2)).WithContext("a backup has held the writes for too long"));
+  }
+  TUSK_TRY(net::ReadMessage(socket, kMaxRequestBytes));
+  return WriteErrorReply(socket, OkStatus());
 }
 
 Status ServeRequest(PipelineContext& context, net::Socket& socket, wire::DataRequest::Reader request) {
@@ -74,6 +87,7 @@ Status ServeRequest(PipelineContext& context, net::Socket& socket, wire::DataReq
     case wire::DataRequest::OPEN: return SendReplicaFiles(context, socket, request.getOpen());
     case wire::DataRequest::REPLICA: return AnswerReplicaQuery(context, socket, request.getReplica());
     case wire::DataRequest::COPY: return ServeCopy(context, socket, request.getCopy(), token);
+    case wire::DataRequest::HOLD: return HoldWrites(context, socket, std::chrono::milliseconds(request.getHold()));
     default: break;
   }
   return WriteErrorReply(socket, Status(Code::kUnimplemented, "an unknown data request; the peer is newer than this DataNode"));

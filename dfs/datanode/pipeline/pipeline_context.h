@@ -13,6 +13,7 @@
 #include "dfs/datanode/pipeline/open_sockets.h"
 #include "dfs/datanode/pipeline/peer_latencies.h"
 #include "dfs/datanode/pipeline/upstream.h"
+#include "dfs/datanode/pipeline/write_hold.h"
 #include "dfs/datanode/store/data_folders.h"
 #include "dfs/protocol/packet.h"
 
@@ -33,6 +34,7 @@ struct PipelineContext {
   SignsOfLife& signs;
   uint32_t chunk_bytes;  // dfs.chunk_bytes, for the replicas of Hadoop's clients
   std::unique_ptr<ActiveWrites> writes = std::make_unique<ActiveWrites>();
+  std::unique_ptr<WriteHold> hold = std::make_unique<WriteHold>();
 };
 
 // How long a node waits for its direct peer, as long as that gives signs of life, that has `below` nodes behind it: less than its

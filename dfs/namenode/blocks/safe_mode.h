@@ -33,7 +33,10 @@ class SafeMode {
   // To be called when blocks or replicas have changed. Cheap when the answer stays the same.
   void Update(uint64_t blocks, uint64_t safe);
   // Keeps safe mode on, whatever Leave says, until this is called with an empty reason.
-  void SetDiskFull(std::string reason) { disk_full_ = std::move(reason); }
+  void SetDiskFull(std::string reason, bool has_room_to_delete = false) {
+    disk_full_ = std::move(reason);
+    has_room_to_delete_ = has_room_to_delete;
+  }
   bool disk_full() const { return !disk_full_.empty(); }
   // Enters safe mode until an operator leaves it. Later calls do nothing, so that the operator's decision stands.
   void EnterOnce(std::string reason);
@@ -46,6 +49,9 @@ class SafeMode {
   void AwaitConfirmation(std::string reason) { unconfirmed_ = std::move(reason); }
   bool awaits_confirmation() const { return !unconfirmed_.empty(); }
   bool on() const { return manual_ || starting_ || awaits_confirmation() || disk_full(); }
+  bool allows_deletion() const {
+    return !manual_ && !starting_ && !awaits_confirmation() && (!disk_full() || has_room_to_delete_);
+  }
   std::string reason() const;
 
  private:
@@ -56,7 +62,7 @@ class SafeMode {
   uint64_t blocks_ = 0;
   uint64_t safe_ = 0;
   std::string disk_full_, entered_because_;
-  bool entered_once_ = false;
+  bool entered_once_ = false, has_room_to_delete_ = false;
 };
 
 }  // namespace tusk::dfs::namenode

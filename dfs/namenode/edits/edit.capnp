@@ -52,8 +52,9 @@ struct Edit {
     setOperatorState @39 :SetOperatorState;
     raiseFence @40 :RaiseFence;
     noteSynced @41 :List(BlockOfFile);  # open blocks with the lengths that their DataNodes have on disk
+    restoreInodes @42 :RestoreInodes;
   }
-  const kinds :UInt16 = 39;  # members of the union
+  const kinds :UInt16 = 40;  # members of the union
 }
 
 struct Caller {
@@ -289,4 +290,14 @@ struct SkipStamps {
   nextBlock @0 :UInt64;
   nextGeneration @1 :UInt64;
   confirm @2 :Bool;          # an operator gives up the replicas of all generations that were skipped so far
+}
+
+struct RestoreInodes {
+  struct Entry {
+    path @0 :Data;
+    inode @1 :UInt64;  # 0: the next one
+    record @2 :Data;   # an Inode of docs/formats/namespace.md, of which only the kind and the plain attributes count
+  }
+  nextInode @0 :UInt64;
+  entries @1 :List(Entry);
 }

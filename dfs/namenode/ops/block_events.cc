@@ -46,7 +46,7 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kBlockEvents> request
   core.blocks.Events(node, events);
   for (const auto block : request.getFailedCopies()) core.blocks.copies.Failed(node, FromWire(block));
   core.UpdateSafeMode();
-  const auto commands = core.blocks.TakeCommands(node, !core.safe_mode.on());
+  const auto commands = core.blocks.TakeCommands(node, core.safe_mode.allows_deletion());
   FillCommands(core, commands, reply.initCommands(static_cast<unsigned>(commands.size())));
   co_return OkStatus();
 }

@@ -40,7 +40,7 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kBlockReport> request
   for (const auto replica : request.getUnfinished()) page.unfinished.push_back(FromWire(replica));
   TUSK_CO_TRY(core.blocks.ReportPage(node, std::move(page), !core.safe_mode.on()));
   core.UpdateSafeMode();
-  const auto commands = core.blocks.TakeCommands(node, !core.safe_mode.on());
+  const auto commands = core.blocks.TakeCommands(node, core.safe_mode.allows_deletion());
   FillCommands(core, commands, reply.initCommands(static_cast<unsigned>(commands.size())));
   co_return OkStatus();
 }

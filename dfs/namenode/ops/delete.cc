@@ -49,6 +49,12 @@ bool LiesInTrash(const View& view, std::string_view path) {
   return IsInTrash(walk.ok() && walk->followed() ? walk->path() : path);
 }
 
+bool HasTrash(const CoreOptions& options, std::string_view path) {
+  const std::string& scope = options.trash_scope;
+  return options.trash_interval.count() > 0 &&
+         (scope.empty() || PathParent(path) == scope || PathParent(PathParent(path)) == scope);
+}
+
 }  // namespace
 
 Task<Status> Serve(Core& core, const CallContext&, Request<kDelete> request, Reply<kDelete> reply) {
@@ -58,17 +64,20 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kDelete> request, Rep
     TUSK_CO_TRY(co_await CheckMayDeleteTree(core, who, path));
   }
   std::string trash;
-  if (core.options.trash_interval.count() > 0 && !request.getSkipTrash() && !LiesInTrash(core.state->view(), path)) {
+  if (HasTrash(core.options, path) && !request.getSkipTrash() && !LiesInTrash(core.state->view(), path)) {
     TUSK_CO_ASSIGN(trash, TrashOfCaller(request.getCaller()));
     if (request.getRecursive()) TUSK_CO_TRY(co_await CheckCountedSoon(core, path, trash, "delete it for good (-skipTrash)"));
   }
-  TUSK_CO_ASSIGN(const Answer& answer, co_await Mutate(core, request.getCaller(), [&](edit::Edit::Builder edit) -> Status {
-                   auto removal = edit.initDelete();
-                   removal.setPath(DataOf(path));
-                   removal.setRecursive(request.getRecursive());
-                   removal.setTrash(DataOf(trash));
-                   return OkStatus();
-                 }));
+  TUSK_CO_ASSIGN(const Answer& answer, co_await Mutate(
+                                           core, request.getCaller(),
+                                           [&](edit::Edit::Builder edit) -> Status {
+                                             auto removal = edit.initDelete();
+                                             removal.setPath(DataOf(path));
+                                             removal.setRecursive(request.getRecursive());
+                                             removal.setTrash(DataOf(trash));
+                                             return OkStatus();
+                                           },
+                                           trash.empty() ? SpaceEffect::kFrees : SpaceEffect::kAny));
   reply.setDeleted(answer.deleted);
   if (answer.inode != InodeId()) reply.setTrash(FullPath(core.state->view(), answer.inode));
   co_return OkStatus();

@@ -57,7 +57,7 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kHeartbeat> request, 
   }
   // What a directory that is in doubt has issued must not count against the current one when that is put back.
   if (!core.safe_mode.awaits_confirmation()) reply.setLastGeneration(core.blocks.history.LastIssued().value());
-  auto commands = core.blocks.TakeCommands(node, !core.safe_mode.on());
+  auto commands = core.blocks.TakeCommands(node, core.safe_mode.allows_deletion());
   if (request.getNewestKey() != core.tokens.newest()) commands.push_back({.kind = NodeCommand::Kind::kKeys});
   FillCommands(core, commands, reply.initCommands(static_cast<unsigned>(commands.size())));
   if (core.leads() && core.settings != nullptr && core.settings->live->NewestNumber() != request.getSettings())

@@ -31,13 +31,13 @@ Status CheckCaller(wire::CallerId::Reader caller) {
 
 }  // namespace
 
-Status Admit(Core& core, wire::CallerId::Reader caller, std::optional<Answer>& kept) {
+Status Admit(Core& core, wire::CallerId::Reader caller, std::optional<Answer>& kept, SpaceEffect effect) {
   if (!core.leads()) return core.replication.NotLeader();
   TUSK_TRY(CheckCaller(caller));
   const ClientId client = ClientOf(caller);
   core.leases.Renew(client, core.clock.Now());
   if (core.state->HasAnswered(client, caller.getSequence())) return core.state->FindAnswer(client, caller.getSequence(), kept);
-  if (core.safe_mode.on()) {
+  if (effect == SpaceEffect::kFrees ? !core.safe_mode.allows_deletion() : core.safe_mode.on()) {
     return Status(Code::kSafeMode, "the file system is in safe mode and does not change: " + core.safe_mode.reason());
   }
   return SkipStampsOnce(core);

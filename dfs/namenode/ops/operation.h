@@ -44,9 +44,12 @@ inline void SetEditBlock(const Block& block, edit::Block::Builder out) {
   out.setLength(block.length);
 }
 
+// A change that frees blocks is admitted even if the metadata disk is nearly full, because a DataNode may share that disk.
+enum class SpaceEffect { kAny, kFrees };
+
 // What a mutation needs before it is proposed: the right to go on, or for a repeated request the kept answer. kSafeMode,
 // kNotLeader, kAborted, kInvalidArgument (a caller with a name beyond reason: it is kept with leases).
-Status Admit(Core& core, wire::CallerId::Reader caller, std::optional<Answer>& kept);
+Status Admit(Core& core, wire::CallerId::Reader caller, std::optional<Answer>& kept, SpaceEffect effect = SpaceEffect::kAny);
 // Who asks. kUnavailable: the user's groups are being looked up; AwaitGroups returns when they are known.
 Result<Identity> Identify(Core& core, wire::CallerId::Reader caller);
 bool IsGroupLookup(const Status& status);
@@ -84,14 +87,14 @@ Status AppendEdit(Core& core, wire::CallerId::Reader caller, Fill& fill) {
 // To be awaited at once; gives the answer of Apply (Answered: until the next co_await), and its status when that is not ok. Not a
 // coroutine: a frame of its own, with the answer handed through it, would cost as much as the entry.
 template <class Fill>
-auto Mutate(Core& core, wire::CallerId::Reader caller, Fill fill) {
+auto Mutate(Core& core, wire::CallerId::Reader caller, Fill fill, SpaceEffect effect = SpaceEffect::kAny) {
   return asio::async_initiate<const asio::deferred_t, void(Answered)>(
-      [&core, caller, fill = std::move(fill)]<class Handler>(Handler&& handler) mutable {
+      [&core, caller, effect, fill = std::move(fill)]<class Handler>(Handler&& handler) mutable {
         std::optional<Answer> kept;
         Status status;
         // This runs outside the handler's coroutine, so the server would not catch what reading the request throws.
         try {
-          status = Admit(core, caller, kept);
+          status = Admit(core, caller, kept, effect);
           if (status.ok() && !kept) status = AppendEdit(core, caller, fill);
         } catch (const kj::Exception& error) {
           status = InvalidArgument(std::string("malformed request: ") + error.getDescription().cStr());

@@ -139,14 +139,17 @@ Task<Status> Serve(Core& core, const CallContext& call, Request<kSnapshot> reque
     TUSK_CO_TRY(co_await PrepareSnapshot(core, request.getCaller(), path, call.deadline));
   }
   if (action == SnapshotAction::RENAME) TUSK_CO_TRY(CheckSnapshotName(ToView(request.getNewName())));
-  TUSK_CO_ASSIGN(const Answer& answer, co_await Mutate(core, request.getCaller(), [&](edit::Edit::Builder edit) {
-                   auto snapshot = edit.initSnapshot();
-                   snapshot.setPath(DataOf(path));
-                   snapshot.setAction(static_cast<uint8_t>(action));
-                   snapshot.setName(DataOf(name));
-                   snapshot.setNewName(DataOf(ToView(request.getNewName())));
-                   return OkStatus();
-                 }));
+  TUSK_CO_ASSIGN(const Answer& answer, co_await Mutate(
+                                           core, request.getCaller(),
+                                           [&](edit::Edit::Builder edit) {
+                                             auto snapshot = edit.initSnapshot();
+                                             snapshot.setPath(DataOf(path));
+                                             snapshot.setAction(static_cast<uint8_t>(action));
+                                             snapshot.setName(DataOf(name));
+                                             snapshot.setNewName(DataOf(ToView(request.getNewName())));
+                                             return OkStatus();
+                                           },
+                                           action == SnapshotAction::DELETE ? SpaceEffect::kFrees : SpaceEffect::kAny));
   if (action != SnapshotAction::CREATE) co_return OkStatus();
   // A repeated request without a name was given that of another moment.
   const auto* const made = core.state->snapshots().Find(answer.offset);

@@ -40,6 +40,7 @@ class FullDisk(unittest.TestCase):
         cluster.start()
         cluster.tusk("coord", "create", "/old")
         cluster.tusk("dfs", "-put", "-", "/kept", stdin="kept")
+        cluster.tusk("dfs", "-put", "-", "/unneeded", stdin="unneeded")
 
         def fill(leaving):
             with contextlib.suppress(OSError), (disk / "filler").open("ab", buffering=0) as filler:
@@ -50,7 +51,8 @@ class FullDisk(unittest.TestCase):
 
         # A write that is under way must still fit, so the last bytes go only when all have noticed. Filling is repeated because a spare log segment
         # that no longer fits gives its space back.
-        wait_until(lambda: fill(leaving=16 << 20), "the masters notice that the reserve is in use")
+        wait_until(lambda: fill(leaving=24 << 20), "the masters notice that the reserve is in use")
+        cluster.tusk("dfs", "-rm", "-skipTrash", "/unneeded")
         fill(leaving=0)
         filled = time.monotonic()
         self.wait_for_state(cluster, full=True)
