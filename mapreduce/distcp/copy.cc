@@ -226,7 +226,7 @@ class CopyRun {
   Status RemoveLeftovers() {
     // The listing of the target does not show what is beside it, nor what the attempts of this run have left.
     const bool is_single_file = plan_.items.size() == 1 && plan_.items.front().target == root_;
-    if (was_interrupted_ || is_single_file) {
+    if (!request_.to.IsObjectStore() && (was_interrupted_ || is_single_file)) {
       TUSK_ASSIGN(plan_.leftovers, FindLeftovers(request_.to, plan_.items));
     }
     return ParallelFor(plan_.leftovers.size(), kRequestThreads,

@@ -92,6 +92,9 @@ Result<Digest> FileCopy::WriteNewFile(const WorkItem& item, const std::string& p
 // A source that has grown meanwhile passes, because the copy has what the source had when it was opened.
 Status FileCopy::VerifySource(const FileStatus& source, const Digest& digest) {
   if (options_.skip_crc) return OkStatus();
+  // One read of an object never mixes versions, so a second one would prove nothing.
+  if (from_.IsObjectStore() && from_.Checksum(source.path, dfs::ChecksumKind::kComposite).status().code() == Code::kUnimplemented)
+    return OkStatus();
   const auto matches = HasDigest({from_, source}, digest, Extent::kPrefix, meter_);
   TUSK_TRY(OfSource(matches.status()));
   return OfSource(*matches ? OkStatus()
@@ -107,6 +110,7 @@ Result<WorkResult> FileCopy::Copy(const WorkItem& item) {
   if (options_.compare_only || SplitIntoChunks({Action::kCopy, item.source, item.target}, options_).size() > 1) {
     return WorkResult{Outcome::kDifferent};
   }
+  if (to_.IsObjectStore()) return Upload(item);
   WorkResult result{Outcome::kCopied};
   const Status done = WithTemporary(item.target, [&](const std::string& temporary) -> Status {
     if (!item.source.symlink.empty()) {
@@ -119,6 +123,27 @@ Result<WorkResult> FileCopy::Copy(const WorkItem& item) {
     return Publish(item, temporary);
   });
   TUSK_TRY(done);
+  return result;
+}
+
+// An object needs no temporary name. Its checksum has to be known before its first part is sent.
+Result<WorkResult> FileCopy::Upload(const WorkItem& item) {
+  if (!item.source.symlink.empty()) return InvalidArgument("S3 has no symlinks; leave it out with -filters");
+  const StoredFile source{from_, item.source};
+  const std::optional<Digest> known = options_.skip_crc ? std::nullopt : CompositeChecksum(source);
+  WorkResult result{Outcome::kCopied};
+  const auto produce = [&](const Sink& sink) -> Status {
+    Digester digester(options_.skip_crc ? 0 : source.DigestBlockSize());
+    const Status sent = Transfer(item, [&](std::span<const std::byte> bytes) {
+      TUSK_TRY(digester.Add(bytes));
+      return sink(bytes);
+    });
+    TUSK_TRY(sent);
+    TUSK_ASSIGN(const Digest digest, digester.Finish());
+    result.bytes_copied = digest.length;
+    return known ? OkStatus() : VerifySource(item.source, digest);
+  };
+  TUSK_TRY(to_.Upload(item.target, item.source.length, known ? std::optional(known->crc32c) : std::nullopt, produce));
   return result;
 }
 

@@ -30,6 +30,7 @@ class FileCopy {
 
  private:
   Result<WorkResult> Copy(const WorkItem& item);
+  Result<WorkResult> Upload(const WorkItem& item);
   Result<WorkResult> CopyIfDifferent(const WorkItem& item);
   Result<WorkResult> CopyChunk(const WorkItem& item);
   Result<WorkResult> Append(const WorkItem& item);

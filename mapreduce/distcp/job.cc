@@ -1,27 +1,17 @@
 #include "mapreduce/distcp/job.h"
 
-#include <cstdio>
-#include <filesystem>
 #include <mutex>
 #include <numeric>
 
-#include "common/base/random.h"
 #include "common/base/try.h"
 #include "common/cli/progress.h"
-#include "mapreduce/client/job_report.h"
-#include "mapreduce/client/staging_layout.h"
 #include "mapreduce/distcp/location.h"
 #include "mapreduce/distcp/parallel.h"
 #include "mapreduce/distcp/worker.h"
-#include "mapreduce/io/output_file.h"
-#include "mapreduce/protocol/job_overrides.h"
-#include "mapreduce/protocol/settings.h"
-#include "mapreduce/task/job_spec.h"
 
 namespace tusk::mr::distcp {
 namespace {
 
-constexpr uint64_t kMaxWorkFileBytes = 16 * kGiB;
 constexpr size_t kLocalMaps = 4;
 constexpr std::chrono::seconds kPlainProgressEvery{10};
 
@@ -40,41 +30,12 @@ void CountResults(const WorkList& list, const std::vector<WorkResult>& results, 
   }
 }
 
-Result<MapResults> SubmitAndWatch(JobClient& jobs, dfs::FileSystem& fs, const JobDescription& job) {
-  TUSK_ASSIGN(const std::string id, jobs.Submit(job));
-  std::fprintf(stderr, "%s submitted: %s, %zu maps\n", id.c_str(), job.name.c_str(), job.splits.size());
-  ProgressLine line;
-  TUSK_ASSIGN(const JobStatus status, jobs.Watch(id, [&line](const JobStatus& now) { line.Show(now); }));
-  if (status.state != JobState::kSucceeded) {
-    return Aborted(id + (status.state == JobState::kFailed ? " failed: " + status.failure : " was killed"));
-  }
-  MapResults results{.maps = {}, .was_interrupted = status.failed_attempts + status.killed_attempts > 0};
-  results.maps.resize(job.splits.size());
-  TUSK_TRY(ParallelFor(results.maps.size(), kRequestThreads, [&](size_t map) -> Status {
-    const std::string path = job.output + "/" + PartName("part", true, static_cast<uint32_t>(map));
-    TUSK_ASSIGN(const std::string bytes, dfs::ReadWholeFile(fs, path, kMaxWorkFileBytes));
-    TUSK_ASSIGN(results.maps[map], DecodeResults(bytes));
-    return OkStatus();
-  }));
-  return results;
-}
-
 }  // namespace
 
-ProgramTraits DistCpProgram::traits() const {
-  ProgramTraits traits;
-  traits.map_only = true;
-  traits.output = {Framing::kRaw};
-  return traits;
-}
-
-Status DistCpProgram::RunMap(MapRun& run) const {
-  TUSK_ASSIGN(const std::string bytes, dfs::ReadWholeFile(run.fs, run.split.path, kMaxWorkFileBytes));
+Result<std::string> DistCpProgram::Work(MapRun& run, const std::shared_ptr<dfs::FileSystem>& own, std::string_view bytes) const {
   TUSK_ASSIGN(const WorkList list, DecodeWorkList(bytes));
-  // The task's file system outlives the stores.
-  const std::shared_ptr<dfs::FileSystem> own(&run.fs, [](dfs::FileSystem*) {});
-  TUSK_ASSIGN(const auto from, OpenStore(list.source_cluster, own));
-  TUSK_ASSIGN(const auto to, OpenStore(list.target_cluster, own));
+  TUSK_ASSIGN(const auto from, OpenStore(list.source_cluster, own, list.account));
+  TUSK_ASSIGN(const auto to, OpenStore(list.target_cluster, own, list.account));
   const bool is_retry = !run.context.task().attempt.ends_with("_0");
   TUSK_ASSIGN(const std::vector<WorkResult> results, DoWork(*from, *to, list, is_retry, [&](double share) {
                 run.progress.Set(share);
@@ -82,40 +43,23 @@ Status DistCpProgram::RunMap(MapRun& run) const {
               }));
   CountResults(list, results, run.context);
   run.counts.records = results.size();
-  Out<std::string_view, std::string_view> out(run.emitter);
-  out(EncodeResults(results), "");
-  return run.emitter.status();
+  return EncodeResults(results);
 }
-
-Status DistCpProgram::RunReduce(ReduceRun&) const { return Internal("a distcp job has no reducers"); }
 
 Result<MapResults> RunMapsAsJob(const config::Config& config, const std::shared_ptr<dfs::FileSystem>& fs, const Options& options,
                                 const WorkList& header, std::vector<std::vector<WorkItem>> maps) {
-  TUSK_ASSIGN(const auto jobs, JobClient::Connect(config, fs));
-  TUSK_ASSIGN(const std::string staging, PrepareUserStaging(*fs, config.Get(kStagingDir)));
-  const std::string directory = staging + "/distcp-" + std::to_string(SecureRandom64());
-  std::error_code no_path;
-  JobDescription job;
-  job.name = options.job_name;
-  job.queue = options.queue;
-  job.priority = options.priority;
-  job.binary = std::filesystem::read_symlink("/proc/self/exe", no_path);
-  job.arguments = {{std::string(kStageArgument), "0"}, {std::string(kNoSpeculationArgument), "1"}};
-  job.output = directory + "/results";
-  job.reducers = 0;
-  job.splits.resize(maps.size());
-  const Status written = ParallelFor(maps.size(), kRequestThreads, [&](size_t map) {
+  WorkJob job{options.job_name, options.queue, options.priority};
+  for (std::vector<WorkItem>& items : maps) {
     WorkList list = header;
-    list.items = std::move(maps[map]);
-    InputSplit& split = job.splits[map];
-    split.path = directory + "/work-" + std::to_string(map);
-    // The job's progress and rate are shown by the lengths of its splits.
-    for (const WorkItem& item : list.items) split.length += item.bytes();
-    split.file_length = split.length;
-    return dfs::WriteWholeFile(*fs, split.path, EncodeWorkList(list), {});
-  });
-  Result<MapResults> results = written.ok() ? SubmitAndWatch(*jobs, *fs, job) : Result<MapResults>(written);
-  static_cast<void>(fs->Delete(directory, true, dfs::Trash::kSkip));
+    list.items = std::move(items);
+    job.maps.push_back({EncodeWorkList(list)});
+    for (const WorkItem& item : list.items) job.maps.back().bytes += item.bytes();
+  }
+  TUSK_ASSIGN(const WorkJobResults done, RunWorkJob(config, fs, job));
+  MapResults results{.maps = {}, .was_interrupted = done.was_interrupted};
+  for (const std::string& bytes : done.maps) {
+    TUSK_ASSIGN(results.maps.emplace_back(), DecodeResults(bytes));
+  }
   return results;
 }
 

@@ -1,7 +1,5 @@
 // Runs the maps of a copy as a MapReduce job, or in this process.
 //
-// Each map's input is a work list in the submitter's staging directory, and its output is the results. Maps change the target
-// directly, so speculative execution is off.
 // Thread: the runners block the caller; RunMap as JobProgram.
 #pragma once
 
@@ -9,15 +7,12 @@
 #include <string>
 
 #include "mapreduce/distcp/copy.h"
-#include "mapreduce/task/job_program.h"
+#include "mapreduce/distcp/work_job.h"
 
 namespace tusk::mr::distcp {
 
-class DistCpProgram final : public JobProgram {
- public:
-  ProgramTraits traits() const override;
-  Status RunMap(MapRun& run) const override;
-  Status RunReduce(ReduceRun& run) const override;
+class DistCpProgram final : public WorkProgram {
+  Result<std::string> Work(MapRun& run, const std::shared_ptr<dfs::FileSystem>& own, std::string_view bytes) const override;
 };
 
 // `header` is a work list without items.

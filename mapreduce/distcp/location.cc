@@ -4,6 +4,7 @@
 
 #include "common/base/try.h"
 #include "common/rpc/leader_client.h"
+#include "common/text/ascii.h"
 #include "dfs/client/uri.h"
 #include "dfs/protocol/nameservice.h"
 #include "dfs/protocol/path.h"
@@ -23,6 +24,20 @@ Result<std::vector<net::Endpoint>> NameNodesOf(const std::string& cluster) {
   return servers;
 }
 
+Result<Location> ParseBucketLocation(std::string_view word) {
+  word.remove_prefix(word.find(':') + 1);
+  const size_t slash = std::min(word.find('/', 2), word.size());
+  const std::string bucket(word.starts_with("//") ? word.substr(2, slash - 2) : "");
+  const auto is_allowed = [](char c) {
+    return text::IsDigit(c) || text::ToLower(c) != text::ToUpper(c) || c == '-' || c == '.' || c == '_';
+  };
+  // The word is not shown, because Hadoop once took keys in it.
+  if (bucket.empty() || bucket.front() == '.' || !std::ranges::all_of(bucket, is_allowed))
+    return InvalidArgument("write s3://BUCKET/PATH; the server belongs in s3.endpoint, and keys in s3.credentials_file");
+  TUSK_ASSIGN(std::string path, dfs::NormalizePath(slash == word.size() ? "/" : word.substr(slash)));
+  return Location{"s3://" + bucket, std::move(path)};
+}
+
 }  // namespace
 
 Result<Location> ParseLocation(std::string_view word, const dfs::FileSystem& own) {
@@ -30,8 +45,9 @@ Result<Location> ParseLocation(std::string_view word, const dfs::FileSystem& own
   if (scheme == "file") {
     return InvalidArgument(std::string(word) + " is a local path, which tasks cannot reach; use `tusk dfs -put` or `-get`");
   }
+  if (scheme == "s3" || scheme == "s3a") return ParseBucketLocation(word);
   if (!scheme.empty() && scheme != "hdfs" && scheme != "webhdfs") {
-    return InvalidArgument(scheme + ":// is not supported; write hdfs:// for a Tusk cluster, or webhdfs:// for an HDFS");
+    return InvalidArgument(scheme + ":// is not supported; write hdfs:// for a Tusk cluster, webhdfs:// for an HDFS, or s3://");
   }
   Location location;
   auto path = dfs::AbsolutePath(own, word);
@@ -48,7 +64,9 @@ Result<Location> ParseLocation(std::string_view word, const dfs::FileSystem& own
   return location;
 }
 
-Result<std::unique_ptr<Store>> OpenStore(const std::string& cluster, std::shared_ptr<dfs::FileSystem> own) {
+Result<std::unique_ptr<Store>> OpenStore(const std::string& cluster, std::shared_ptr<dfs::FileSystem> own,
+                                         const s3::Account& account) {
+  if (IsBucket(cluster)) return MakeS3Store(account, cluster.substr(cluster.rfind('/') + 1));
   if (cluster.empty()) return MakeDfsStore(std::move(own));
   TUSK_ASSIGN(std::vector<net::Endpoint> servers, NameNodesOf(cluster));
   if (cluster.starts_with("webhdfs")) return MakeWebHdfsStore(cluster, std::move(servers), UserOfFileSystem(*own));

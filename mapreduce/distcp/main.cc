@@ -8,6 +8,7 @@
 #include "common/cli/exit_code.h"
 #include "common/cli/progress.h"
 #include "common/cli/terminal_output.h"
+#include "common/s3/settings.h"
 #include "dfs/protocol/user_path.h"
 #include "mapreduce/distcp/job.h"
 #include "mapreduce/distcp/location.h"
@@ -29,13 +30,15 @@ Result<std::string> ReadLocalFile(const std::string& path) {
   return text.str();
 }
 
-Result<std::string> ReadSourceList(const std::string& word, const std::shared_ptr<dfs::FileSystem>& fs) {
+Result<std::string> ReadSourceList(const std::string& word, const config::Config& config,
+                                   const std::shared_ptr<dfs::FileSystem>& fs) {
   if (dfs::SchemeOf(word) == "file") {
     TUSK_ASSIGN(const std::string path, dfs::LocalPath(word));
     return ReadLocalFile(path);
   }
   TUSK_ASSIGN(const Location list, ParseLocation(word, *fs));
-  TUSK_ASSIGN(const auto store, OpenStore(list.cluster, fs));
+  TUSK_ASSIGN(const s3::Account account, IsBucket(list.cluster) ? s3::LoadAccount(config) : s3::Account());
+  TUSK_ASSIGN(const auto store, OpenStore(list.cluster, fs, account));
   std::string text;
   const Status read = store->Read(list.path, 0, kToEnd, [&](std::span<const std::byte> bytes) {
     text.append(reinterpret_cast<const char*>(bytes.data()), bytes.size());
@@ -46,11 +49,11 @@ Result<std::string> ReadSourceList(const std::string& word, const std::shared_pt
 }
 
 // The sources must be on one file system, which is returned in `cluster`.
-Result<std::vector<std::string>> ResolveSources(const Options& options, const std::shared_ptr<dfs::FileSystem>& fs,
-                                                std::string* cluster) {
+Result<std::vector<std::string>> ResolveSources(const Options& options, const config::Config& config,
+                                                const std::shared_ptr<dfs::FileSystem>& fs, std::string* cluster) {
   std::vector<std::string> paths = options.sources;
   if (!options.source_list.empty()) {
-    TUSK_ASSIGN(const std::string text, ReadSourceList(options.source_list, fs));
+    TUSK_ASSIGN(const std::string text, ReadSourceList(options.source_list, config, fs));
     for (const std::string_view line : NonEmptyLines(text)) paths.emplace_back(line);
     if (paths.empty()) return InvalidArgument("the list " + options.source_list + " names no source");
   }
@@ -72,11 +75,16 @@ Result<CopyReport> Copy(Options& options, const config::Config& config) {
   options.copy.umask = client.umask;
   TUSK_ASSIGN(const auto fs, dfs::FileSystem::Connect(client));
   WorkList header{"", "", options.copy, {}};
-  TUSK_ASSIGN(std::vector<std::string> sources, ResolveSources(options, fs, &header.source_cluster));
+  TUSK_ASSIGN(std::vector<std::string> sources, ResolveSources(options, config, fs, &header.source_cluster));
   TUSK_ASSIGN(const Location target, ParseLocation(options.target, *fs));
   header.target_cluster = target.cluster;
-  TUSK_ASSIGN(const auto from, OpenStore(header.source_cluster, fs));
-  TUSK_ASSIGN(const auto to, OpenStore(header.target_cluster, fs));
+  if (IsBucket(header.source_cluster) || IsBucket(target.cluster)) {
+    TUSK_TRY(AdaptToObjectStore(IsBucket(target.cluster), &options));
+    header.options = options.copy;
+    TUSK_ASSIGN(header.account, s3::LoadAccount(config));
+  }
+  TUSK_ASSIGN(const auto from, OpenStore(header.source_cluster, fs, header.account));
+  TUSK_ASSIGN(const auto to, OpenStore(header.target_cluster, fs, header.account));
   CopyRequest request{*from, *to, std::move(sources), target.path, "", options};
   if (!options.atomic_directory.empty()) {
     TUSK_ASSIGN(const Location directory, ParseLocation(options.atomic_directory, *fs));
@@ -135,7 +143,7 @@ int RunDistCp(const std::vector<std::string>& arguments) {
     std::printf("%s", HelpText().c_str());
     return cli::kExitOk;
   }
-  const auto config = LoadClientConfig(kDistCpName, options->config_file, options->settings);
+  const auto config = LoadClientConfig(kDistCpName, options->config_file, options->settings, s3::kS3Settings);
   if (!config) return cli::kExitUsage;
   const auto report = Copy(*options, *config);
   return report.ok() ? ShowReport(*report, *options) : cli::Fail(kDistCpName, report.status());

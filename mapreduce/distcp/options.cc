@@ -236,6 +236,19 @@ Result<Options> ParseOptions(const std::vector<std::string>& arguments) {
   return options;
 }
 
+Status AdaptToObjectStore(bool is_target, Options* options) {
+  if (!options->copy.preserved.empty())
+    return InvalidArgument("S3 has no attributes for -p to preserve; `tusk backups` keeps them");
+  if (options->diff) return InvalidArgument("S3 has no snapshots for -diff; use -update -delete");
+  if (!is_target) return OkStatus();
+  if (options->atomic) return InvalidArgument("S3 cannot rename a tree, which -atomic needs");
+  if (options->append) return InvalidArgument("S3 cannot append to an object; leave out -append");
+  if (options->copy.blocks_per_chunk.value_or(0) != 0)
+    return InvalidArgument("one map writes each object of S3; leave out -blocksperchunk");
+  options->copy.blocks_per_chunk = 0;
+  return OkStatus();
+}
+
 cli::CommandTree DescribeCommand() {
   cli::CommandTree tree{
       .name = "tusk distcp",

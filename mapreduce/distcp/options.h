@@ -71,6 +71,9 @@ bool IsOwnProperty(std::string_view name);
 
 Result<Options> ParseOptions(const std::vector<std::string>& arguments);
 
+// Refuses the flags that make no sense if the source or the target is S3, and splits no file for such a target.
+Status AdaptToObjectStore(bool is_target, Options* options);
+
 // Describes the command for --help, completion and the manual page.
 cli::CommandTree DescribeCommand();
 std::string HelpText();

@@ -11,6 +11,8 @@
 #include <string>
 #include <vector>
 
+#include <optional>
+#include "common/s3/account.h"
 #include "dfs/client/atomic_file.h"
 #include "dfs/client/file_system.h"
 
@@ -32,6 +34,8 @@ class Store {
   virtual std::string Uri() const = 0;
   // Whether Checksum knows ChecksumKind::kComposite. WebHDFS has only HDFS's MD5, which depends on the block size.
   virtual bool HasCompositeChecksum() const = 0;
+  // An object store has no attributes, and of the changes only Upload, Mkdirs and Delete. Not every object has a checksum.
+  virtual bool IsObjectStore() const { return false; }
 
   virtual Result<FileStatus> Stat(const std::string& path) = 0;
   virtual Result<FileStatus> StatLink(const std::string& path) = 0;
@@ -48,6 +52,11 @@ class Store {
 
   // After a failure, a part of the bytes may be in the file.
   virtual Status Create(const std::string& path, const dfs::CreateOptions& options, const Producer& producer) = 0;
+  // Makes or replaces an object in one step, if the producer succeeds. `crc32c` is the checksum that its bytes must have.
+  virtual Status Upload(const std::string& path, uint64_t /*expected_bytes*/, std::optional<uint32_t> /*crc32c*/,
+                        const Producer&) {
+    return Internal(path + " is not in an object store");
+  }
   virtual Status Append(const std::string& path, const Producer& producer) = 0;
   virtual Status Concat(const std::string& target, const std::vector<std::string>& sources) = 0;
   virtual Status Mkdirs(const std::string& path, dfs::NewMode mode) = 0;
@@ -68,5 +77,7 @@ std::unique_ptr<Store> MakeDfsStore(std::shared_ptr<dfs::FileSystem> fs);
 
 // `servers` are the HTTP addresses of the NameNodes, of which one is active. `user` is sent as user.name.
 std::unique_ptr<Store> MakeWebHdfsStore(std::string uri, std::vector<net::Endpoint> servers, std::string user);
+
+std::unique_ptr<Store> MakeS3Store(s3::Account account, std::string bucket);
 
 }  // namespace tusk::mr::distcp

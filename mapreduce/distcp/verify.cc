@@ -7,14 +7,6 @@ namespace {
 
 bool SameCrcAndLength(const Digest& a, const Digest& b) { return a.length == b.length && a.crc32c == b.crc32c; }
 
-// The checksum of an open file leaves out its last bytes.
-std::optional<Digest> CompositeChecksum(const StoredFile& file) {
-  if (!file.store.HasCompositeChecksum() || file.status.under_construction) return std::nullopt;
-  const auto checksum = file.store.Checksum(file.status.path, dfs::ChecksumKind::kComposite);
-  if (!checksum.ok()) return std::nullopt;
-  return Digest{.length = checksum->length, .crc32c = checksum->crc32c};
-}
-
 std::optional<std::string> Md5Checksum(const StoredFile& file) {
   if (file.status.under_construction) return std::nullopt;
   auto checksum = file.store.Checksum(file.status.path, dfs::ChecksumKind::kHdfsMd5);
@@ -23,6 +15,14 @@ std::optional<std::string> Md5Checksum(const StoredFile& file) {
 }
 
 }  // namespace
+
+// The checksum of an open file leaves out its last bytes.
+std::optional<Digest> CompositeChecksum(const StoredFile& file) {
+  if (!file.store.HasCompositeChecksum() || file.status.under_construction) return std::nullopt;
+  const auto checksum = file.store.Checksum(file.status.path, dfs::ChecksumKind::kComposite);
+  if (!checksum.ok()) return std::nullopt;
+  return Digest{.length = checksum->length, .crc32c = checksum->crc32c};
+}
 
 Result<Digest> ReadDigest(const StoredFile& file, uint64_t offset, uint64_t length, uint64_t block_size, const Meter& meter) {
   Digester digester(block_size);

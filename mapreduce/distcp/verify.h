@@ -24,6 +24,8 @@ struct StoredFile {
   uint64_t DigestBlockSize() const { return store.HasCompositeChecksum() ? 0 : status.block_size; }
 };
 
+// Returns what the store reports, if it can.
+std::optional<Digest> CompositeChecksum(const StoredFile& file);
 Result<Digest> ReadDigest(const StoredFile& file, uint64_t offset, uint64_t length, uint64_t block_size, const Meter& meter);
 // Returns the digest of a whole file for this block size. It reads the file only if the store's checksum is not enough.
 Result<Digest> DigestOfFile(const StoredFile& file, uint64_t block_size, const Meter& meter);

@@ -1,9 +1,6 @@
 #include "mapreduce/distcp/work.h"
 
-#include <cstring>
-#include <type_traits>
-
-#include "common/base/byte_codec.h"
+#include "common/base/field_codec.h"
 
 namespace tusk::mr::distcp {
 namespace {
@@ -13,7 +10,7 @@ constexpr auto kListFields = [](auto& list, auto visit) {
   auto& options = list.options;
   visit(list.source_cluster, list.target_cluster, options.preserved, options.skip_crc, options.ignore_failures,
         options.compare_only, options.bytes_per_second, options.blocks_per_chunk, options.block_size, options.replication,
-        options.umask);
+        options.umask, list.account);
 };
 constexpr auto kItemFields = [](auto& item, auto visit) {
   auto& file = item.source;
@@ -24,36 +21,6 @@ constexpr auto kItemFields = [](auto& item, auto visit) {
 constexpr auto kResultFields = [](auto& result, auto visit) {
   visit(result.outcome, result.bytes_copied, result.message, result.digest.length, result.digest.crc32c, result.digest.blocks);
 };
-
-template <class Field>
-void WriteField(ByteWriter& out, const Field& field) {
-  if constexpr (std::is_same_v<Field, std::string>) {
-    out.Text(field);
-  } else if constexpr (std::is_same_v<Field, std::vector<dfs::Md5Sum>>) {
-    out.Text({reinterpret_cast<const char*>(field.data()), field.size() * sizeof(dfs::Md5Sum)});
-  } else if constexpr (std::is_same_v<Field, std::optional<uint64_t>>) {
-    out.Number(field ? *field + 1 : 0);
-  } else if constexpr (std::is_same_v<Field, dfs::InodeId>) {
-    out.Number(field.value());
-  } else {
-    out.Number(static_cast<uint64_t>(field));
-  }
-}
-
-template <class Field>
-void ReadField(ByteReader& in, Field& field) {
-  if constexpr (std::is_same_v<Field, std::string>) {
-    field = in.Text();
-  } else if constexpr (std::is_same_v<Field, std::vector<dfs::Md5Sum>>) {
-    const std::string_view bytes = in.Text();
-    field.resize(bytes.size() / sizeof(dfs::Md5Sum));
-    if (!field.empty()) std::memcpy(field.data(), bytes.data(), field.size() * sizeof(dfs::Md5Sum));
-  } else if constexpr (std::is_same_v<Field, std::optional<uint64_t>>) {
-    if (const uint64_t number = in.Number(); number != 0) field = number - 1;
-  } else {
-    field = static_cast<Field>(in.Number());
-  }
-}
 
 auto FieldWriter(ByteWriter& out) {
   return [&out](const auto&... fields) { (WriteField(out, fields), ...); };

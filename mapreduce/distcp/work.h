@@ -64,6 +64,8 @@ struct WorkList {
   std::string source_cluster, target_cluster;
   CopyOptions options;
   std::vector<WorkItem> items;
+  // With its keys, if a side is S3.
+  s3::Account account{};
 };
 
 std::string EncodeWorkList(const WorkList& list);

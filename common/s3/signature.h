@@ -1,0 +1,34 @@
+// A request to S3, and its form with AWS Signature Version 4.
+//
+// Thread: pure functions.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <string_view>
+
+#include "common/s3/account.h"
+
+namespace tusk::s3 {
+
+// The names of headers are in lower case.
+using Pairs = std::map<std::string, std::string>;
+
+struct Request {
+  std::string method;
+  std::string key{};
+  Pairs query{}, headers{};
+  std::string_view body{};
+};
+
+struct SignedRequest {
+  std::string method, url;
+  Pairs headers;
+  std::string_view body;
+};
+
+// The signature covers the body, so the server refuses one that was damaged on its way.
+SignedRequest Sign(const Account& account, const std::string& bucket, const Request& request, int64_t now_ms);
+
+}  // namespace tusk::s3

@@ -1,0 +1,213 @@
+// A bucket as the source or target of a copy. A directory is a prefix that ends in a slash, and an empty object of that name keeps
+// it when it has no files, as with Hadoop's s3a.
+#include <algorithm>
+#include <charconv>
+#include <map>
+
+#include "common/base/try.h"
+#include "common/base/units.h"
+#include "common/s3/bucket.h"
+#include "common/storage/crc32c.h"
+#include "dfs/protocol/path.h"
+#include "mapreduce/distcp/store.h"
+
+namespace tusk::mr::distcp {
+namespace {
+
+constexpr uint64_t kLeastPartBytes = 32 * kMiB;
+// It only decides where a large object is split among maps.
+constexpr uint64_t kObjectBlockBytes = 128 * kMiB;
+constexpr char kChecksumHeader[] = "x-amz-meta-tusk-crc32c";
+
+std::string PrefixOfPath(const std::string& path) { return path == "/" ? "" : path.substr(1) + "/"; }
+
+// The inode changes when the object is replaced.
+FileStatus StatusOfObject(const std::string& path, const s3::Object& object, bool is_directory) {
+  FileStatus file;
+  file.path = path;
+  std::string identity = object.etag;
+  std::erase(identity, '"');
+  file.inode = dfs::InodeId(std::hash<std::string>()(identity + path));
+  file.is_directory = is_directory;
+  file.length = object.bytes;
+  file.block_size = kObjectBlockBytes;
+  file.modified_ms = object.modified_ms;
+  return file;
+}
+
+s3::Pairs ChecksumHeaders(std::optional<uint32_t> crc32c) {
+  return crc32c ? s3::Pairs{{kChecksumHeader, std::to_string(*crc32c)}} : s3::Pairs();
+}
+
+// Holds one part in memory, and begins a multipart upload if there is a second one.
+class ObjectWriter {
+ public:
+  ObjectWriter(s3::Bucket& bucket, std::string key, uint64_t expected_bytes, std::optional<uint32_t> expected_crc)
+      // A file that is being written may have grown.
+      : bucket_(bucket),
+        key_(std::move(key)),
+        part_bytes_(std::max(kLeastPartBytes, expected_bytes / (s3::kMaxParts * 9 / 10))),
+        expected_crc_(expected_crc) {
+    part_.reserve(std::min(expected_bytes, part_bytes_));
+  }
+  ObjectWriter(const ObjectWriter&) = delete;
+  ~ObjectWriter() {
+    if (upload_) static_cast<void>(bucket_.AbortUpload(*upload_));
+  }
+
+  Status Write(std::span<const std::byte> bytes) {
+    crc_ = storage::Crc32c(bytes, crc_);
+    while (!bytes.empty()) {
+      if (part_.size() == part_bytes_) TUSK_TRY(SendPart());
+      const size_t taken = std::min(bytes.size(), part_bytes_ - part_.size());
+      part_.append(reinterpret_cast<const char*>(bytes.data()), taken);
+      bytes = bytes.subspan(taken);
+    }
+    return OkStatus();
+  }
+
+  Status Finish() {
+    if (expected_crc_.value_or(crc_) != crc_) return Aborted("the source changed while it was copied; copy a snapshot");
+    if (!upload_) return bucket_.Put(key_, part_, ChecksumHeaders(crc_));
+    TUSK_TRY(SendPart());
+    TUSK_TRY(bucket_.CompleteUpload(*upload_));
+    upload_.reset();
+    return OkStatus();
+  }
+
+ private:
+  Status SendPart() {
+    if (!upload_) {
+      TUSK_ASSIGN(upload_, bucket_.BeginUpload(key_, ChecksumHeaders(expected_crc_)));
+    }
+    TUSK_TRY(bucket_.AddPart(part_, &*upload_));
+    part_.clear();
+    return OkStatus();
+  }
+
+  s3::Bucket& bucket_;
+  const std::string key_;
+  const uint64_t part_bytes_;
+  const std::optional<uint32_t> expected_crc_;
+  std::string part_;
+  uint32_t crc_ = 0;
+  std::optional<s3::Bucket::Upload> upload_;
+};
+
+class S3Store final : public Store {
+ public:
+  S3Store(s3::Account account, std::string bucket) : bucket_(std::move(account), std::move(bucket)) {}
+
+  std::string Uri() const override { return "s3://" + bucket_.name(); }
+  bool HasCompositeChecksum() const override { return true; }
+  bool IsObjectStore() const override { return true; }
+
+  // Some servers answer HEAD for a directory as for an empty object.
+  Result<FileStatus> Stat(const std::string& path) override {
+    const Result<s3::Object> object = path == "/" ? NotFound("") : bucket_.Head(path.substr(1));
+    if (object.status().code() != Code::kNotFound) TUSK_TRY(object.status());
+    if (!object.ok() || object->bytes == 0) {
+      TUSK_ASSIGN(const s3::Listing below, bucket_.List(PrefixOfPath(path), s3::Bucket::Depth::kAny));
+      if (path == "/" || below.objects.size() + below.prefixes.size() > 0) return StatusOfObject(path, {}, true);
+    }
+    if (!object.ok()) return NotFound(Uri() + path + " does not exist");
+    return StatusOfObject(path, *object, false);
+  }
+  Result<FileStatus> StatLink(const std::string& path) override { return Stat(path); }
+
+  // Returns all children at once, because a server's order is not that of the names.
+  Result<dfs::ListPage> ListFrom(const std::string& directory, const std::string& start_after) override {
+    const std::string prefix = PrefixOfPath(directory);
+    TUSK_ASSIGN(const s3::Listing listing, bucket_.List(prefix, s3::Bucket::Depth::kChildren));
+    std::map<std::string, FileStatus> children;
+    const auto add = [&](const s3::Object& object) {
+      if (object.key == prefix && object.bytes == 0) return OkStatus();
+      std::string name = object.key.substr(prefix.size());
+      const bool is_directory = name.ends_with('/');
+      if (is_directory) name.pop_back();
+      if (name.empty() || name == "." || name == ".." || name.find('/') != std::string::npos)
+        return InvalidArgument("the key " + object.key + " cannot be a path; rename or delete it");
+      const auto child = children
+                             .emplace(name, StatusOfObject(dfs::JoinDfsPath(directory, name),
+                                                           is_directory ? s3::Object() : object, is_directory))
+                             .first;
+      if (child->second.is_directory == is_directory) return OkStatus();
+      return InvalidArgument("the key " + prefix + name + " is both an object and a directory; rename one of them");
+    };
+    for (const s3::Object& object : listing.objects) TUSK_TRY(add(object));
+    for (const std::string& below : listing.prefixes) TUSK_TRY(add({below}));
+    dfs::ListPage page;
+    for (auto child = children.upper_bound(start_after); child != children.end(); ++child)
+      page.entries.push_back(std::move(child->second));
+    return page;
+  }
+
+  Status Read(const std::string& path, uint64_t offset, uint64_t length, const Sink& sink) override {
+    return bucket_.Get(path.substr(1), offset, length,
+                       [&sink](std::string_view bytes) { return sink(std::as_bytes(std::span(bytes))); });
+  }
+
+  Result<dfs::FileChecksum> Checksum(const std::string& path, dfs::ChecksumKind kind) override {
+    if (kind != dfs::ChecksumKind::kComposite) return Lacks("checksums of HDFS");
+    TUSK_ASSIGN(s3::Object object, bucket_.Head(path.substr(1)));
+    dfs::FileChecksum checksum{.length = object.bytes};
+    const std::string_view digits = object.headers[kChecksumHeader];
+    if (std::from_chars(digits.begin(), digits.end(), checksum.crc32c).ec != std::errc()) return Lacks("checksum of " + path);
+    return checksum;
+  }
+
+  Status Upload(const std::string& path, uint64_t expected_bytes, std::optional<uint32_t> crc32c,
+                const Producer& producer) override {
+    ObjectWriter writer(bucket_, path.substr(1), expected_bytes, crc32c);
+    TUSK_TRY(producer([&writer](std::span<const std::byte> bytes) { return writer.Write(bytes); }));
+    return writer.Finish();
+  }
+
+  Status Mkdirs(const std::string& path, dfs::NewMode) override {
+    return path == "/" ? OkStatus() : bucket_.Put(PrefixOfPath(path), "", {});
+  }
+
+  Status Delete(const std::string& path, dfs::Trash trash) override {
+    // A request to delete the empty key would mean the bucket.
+    if (path == "/") return InvalidArgument("cannot delete the bucket " + Uri());
+    const Result<FileStatus> file = Stat(path);
+    if (file.status().code() != Code::kNotFound) TUSK_TRY(file.status());
+    if (file.ok() && !file->is_directory) return bucket_.Delete(path.substr(1));
+    TUSK_ASSIGN(const dfs::ListPage children, ListFrom(path, ""));
+    for (const FileStatus& child : children.entries)
+      TUSK_TRY(child.is_directory ? Delete(child.path, trash) : bucket_.Delete(child.path.substr(1)));
+    return bucket_.Delete(PrefixOfPath(path));
+  }
+
+  Result<dfs::AclEntries> GetAcl(const std::string&) override { return Lacks("ACLs"); }
+  Result<std::vector<dfs::Xattr>> GetXattrs(const std::string&) override { return Lacks("extended attributes"); }
+  Result<bool> IsNewerSnapshot(const std::string&, const std::string&, const std::string&) override { return Lacks("snapshots"); }
+  Result<std::vector<dfs::SnapshotChange>> DiffSnapshots(const std::string&, const std::string&, const std::string&) override {
+    return Lacks("snapshots");
+  }
+  Status Create(const std::string&, const dfs::CreateOptions&, const Producer&) override { return Lacks("open files"); }
+  Status Append(const std::string&, const Producer&) override { return Lacks("appends"); }
+  Status Concat(const std::string&, const std::vector<std::string>&) override { return Lacks("concatenation"); }
+  Status CreateSymlink(const std::string&, const std::string&) override { return Lacks("symlinks"); }
+  Status Rename(const std::string&, const std::string&, bool) override { return Lacks("renames"); }
+  Status SetPermission(const std::string&, uint16_t) override { return Lacks("permissions"); }
+  Status SetOwner(const std::string&, const std::string&, const std::string&) override { return Lacks("owners"); }
+  Status SetTimes(const std::string&, int64_t, int64_t) override { return Lacks("times that can be set"); }
+  Status SetReplication(const std::string&, uint16_t) override { return Lacks("replication"); }
+  Status SetAcl(const std::string&, const dfs::AclEntries&) override { return Lacks("ACLs"); }
+  Status RemoveAcl(const std::string&) override { return Lacks("ACLs"); }
+  Status SetXattr(const std::string&, const dfs::Xattr&) override { return Lacks("extended attributes"); }
+
+ private:
+  static Status Lacks(const std::string& what) { return Status(Code::kUnimplemented, "S3 has no " + what); }
+
+  s3::Bucket bucket_;
+};
+
+}  // namespace
+
+std::unique_ptr<Store> MakeS3Store(s3::Account account, std::string bucket) {
+  return std::make_unique<S3Store>(std::move(account), std::move(bucket));
+}
+
+}  // namespace tusk::mr::distcp
