@@ -68,6 +68,10 @@ Status TakeBackup(const config::Config& config, const std::string& given, const 
     return report.status();
   }
   std::printf("%sThe backup in %s is complete.\n", report->c_str(), given.c_str());
+  std::fflush(stdout);
+  std::fputs(
+      "It has metadata only, and not the contents of files and tables, sorted tables or flows. `tusk backups create` has all.\n",
+      stderr);
   return OkStatus();
 }
 

@@ -1,4 +1,4 @@
-// `tusk backup` and `tusk restore`: the metadata of the NameNode, the JobTracker and the coordinators (docs/cluster/backup.md).
+// `tusk backup` and `tusk restore`: the metadata of the NameNode, the JobTracker and the coordinators (docs/cluster/metadata-backup.md).
 //
 // Durability: the manifest is written last, so a backup without one is incomplete.
 // Thread:     main. Both return the exit code.

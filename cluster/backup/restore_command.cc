@@ -3,18 +3,15 @@
 
 #include <algorithm>
 #include <cstdio>
-#include <cstdlib>
-#include <filesystem>
-#include <sstream>
 
 #include "cluster/backup/commands.h"
 #include "cluster/backup/manifest.h"
 #include "cluster/backup/parts.h"
+#include "cluster/backup/restore_target.h"
 #include "common/base/clock.h"
 #include "common/base/time_text.h"
 #include "common/base/try.h"
 #include "common/cli/command_line.h"
-#include "common/net/socket.h"
 #include "dfs/protocol/user_path.h"
 
 namespace tusk::cluster {
@@ -22,8 +19,6 @@ namespace backup {
 namespace {
 
 constexpr std::string_view kRestoreProgram = "tusk restore";
-constexpr std::chrono::milliseconds kRunningProbeTimeout{1000};
-constexpr uint16_t kUsualNameNodePort = 8020;  // the only address that may be given without a port
 
 struct VerifiedPart {
   const Part* part = nullptr;
@@ -81,53 +76,14 @@ Result<VerifiedBackup> VerifyBackup(storage::Disk& disk, const std::string& give
   return verified;
 }
 
-// With several masters, the first one is restored. It has a number unless the cluster began with one master.
-std::string DirectoryInLocalCluster(const std::filesystem::path& data, const std::string& role) {
-  const auto has_run = [&](const std::string& name) {
-    std::error_code error;
-    return std::filesystem::exists(data / name, error) || std::filesystem::exists(data / ("." + name + ".marker"), error);
-  };
-  return data / (has_run(role + "1") ? role + "1" : role);
-}
-
-// A local cluster passes the directories to its daemons as flags, so they are not in its configuration file.
-Result<std::string> FindRestoreDirectory(const config::Config& config, const Part& part) {
-  std::string directory = part.directory(config);
-  if (!directory.empty()) return directory;
-  if (const char* const file = std::getenv("TUSK_CONF")) {
-    const std::filesystem::path cluster = std::filesystem::path(file).parent_path();
-    std::error_code error;
-    if (std::filesystem::exists(cluster / "supervisor.lock", error))
-      return DirectoryInLocalCluster(cluster / "data", std::string(part.role.name));
-  }
-  const std::string setting(part.role.setting);
-  return InvalidArgument("cannot restore the " + std::string(part.role.title) + ": " + setting +
-                         " is not set; run `tusk restore --set " + setting + "=DIR BACKUP`, or name only the other parts");
-}
-
-Status CheckNotRunning(const config::Config& config, const Part& part) {
-  std::istringstream addresses(part.addresses(config));
-  for (std::string address; std::getline(addresses, address, ',');) {
-    std::erase(address, ' ');
-    if (address.empty()) continue;
-    TUSK_ASSIGN(const net::Endpoint endpoint, net::ParseEndpoint(address, kUsualNameNodePort));
-    if (!net::Socket::Connect(endpoint, kRunningProbeTimeout).ok()) continue;
-    return FailedPrecondition("a " + std::string(part.role.title) + " is running at " + endpoint.ToString() +
-                              "; stop it before restoring it, or name only the other parts");
-  }
-  return OkStatus();
-}
-
-Status RestoreVerified(storage::Disk& disk, const config::Config& config, VerifiedBackup verified) {
+Status RestoreVerified(const config::Config& config, VerifiedBackup verified) {
   const int64_t now_ms = Clock::System().WallMillis();
   if (now_ms < verified.created_ms) {
     return FailedPrecondition("this machine's clock (" + TimeText(now_ms) + ") is before the time of the backup (" +
                               TimeText(verified.created_ms) + "), and new ids are derived from it; set the clock first");
   }
   for (VerifiedPart& one : verified.parts) {
-    TUSK_ASSIGN(one.directory, FindRestoreDirectory(config, *one.part));
-    TUSK_TRY(CheckNotRunning(config, *one.part));
-    TUSK_TRY(metadata::CheckEmptyForRestore(disk, one.directory));
+    TUSK_ASSIGN(one.directory, FindRestoreTarget(one.part->role, one.part->directory(config), one.part->addresses(config)));
   }
   ::umask(S_IRWXG | S_IRWXO);
   for (const VerifiedPart& one : verified.parts) {
@@ -172,7 +128,7 @@ int RunRestore(const std::vector<std::string>& arguments, const config::Config& 
   std::printf("The backup%s is intact.\n", taken.c_str());
   std::fflush(stdout);
   if (only_verify) return cli::kExitOk;
-  const Status restored = backup::RestoreVerified(disk, config, *std::move(verified));
+  const Status restored = backup::RestoreVerified(config, *std::move(verified));
   return restored.ok() ? cli::kExitOk : cli::Fail(backup::kRestoreProgram, restored);
 }
 

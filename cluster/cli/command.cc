@@ -4,10 +4,12 @@
 #include "common/cli/command_line.h"
 #include "common/observe/daemon_settings.h"
 #include "common/observe/settings.h"
+#include "common/s3/settings.h"
 #include "common/security/settings.h"
 #include "coordination/protocol/settings.h"
 #include "dfs/protocol/hdfs_settings.h"
 #include "dfs/protocol/settings.h"
+#include "dfs/protocol/undo_settings.h"
 #include "ingest/protocol/settings.h"
 #include "mapreduce/protocol/isolation_settings.h"
 #include "mapreduce/protocol/jobtracker_settings.h"
@@ -24,7 +26,8 @@ config::Config::Schema AllSettings() {
           sql::kSqlSettings,        sql::kIngestSettings,        observe::kLogSettings,
           observe::kDaemonSettings, security::kSecuritySettings, mr::kIsolationSettings,
           mr::kTaskTrackerSettings, mr::kJobTrackerSettings,     dfs::kHdfsSettings,
-          tablets::kTabletSettings, flow::kSchedulerSettings,    console::kConsoleSettings};
+          tablets::kTabletSettings, flow::kSchedulerSettings,    console::kConsoleSettings,
+          s3::kS3Settings,          dfs::kUndoSettings};
 }
 
 std::optional<int> ParseDaemon(const Command& command, const Arguments& arguments) {

@@ -56,6 +56,7 @@
 #include "dfs/client/file_system.h"
 #include "dfs/command/commands.h"
 #include "dfs/protocol/settings.h"
+#include "dfs/protocol/undo_settings.h"
 #include "dfs/shell/commands.h"
 #include "ingest/collect/command.h"
 #include "mapreduce/client/commands.h"
@@ -65,6 +66,7 @@
 #include "mapreduce/distcp/options.h"
 #include "sqlgateway/server/command/commands.h"
 #include "sqlgateway/tools/shell/hive_flags.h"
+#include "sqlgateway/values/protocol/settings.h"
 
 namespace tusk::cluster {
 namespace {
@@ -111,7 +113,13 @@ int RunDistCp(const Arguments& arguments, const config::Config& config) {
   }
   const auto binary = process::FindTuskProgram("tusk_distcp");
   if (!binary.ok()) return cli::Fail("tusk distcp", binary.status());
-  return mr::RunBinary("tusk distcp", *binary, arguments, config);
+  Arguments words;
+  for (const auto& setting : config.Show()) {
+    if (setting.name.starts_with("s3.") && setting.origin != "default")
+      words.insert(words.end(), {"--set", setting.name + "=" + setting.value});
+  }
+  words.insert(words.end(), arguments.begin(), arguments.end());
+  return mr::RunBinary("tusk distcp", *binary, words, config);
 }
 
 // Becomes a program beside this one; comes back only if it cannot.
@@ -151,6 +159,12 @@ std::vector<Command> Commands(const Arguments& all_words, const LinkedParts& par
   const auto console = [all_words, parts](const Arguments&, const config::Config& config) {
     return parts.run_console != nullptr ? parts.run_console(config)
                                         : cli::Fail("tusk console", HandOver("tusk_console", all_words));
+  };
+  const auto backups = [all_words, parts](const Arguments& arguments, const config::Config& config) {
+    backup::BackupsFlags flags;
+    if (const auto code = backup::ParseBackupsFlags(arguments, &flags)) return *code;
+    return parts.run_backups != nullptr ? parts.run_backups(flags, config)
+                                        : cli::Fail("tusk backups", HandOver("tusk_backups", all_words));
   };
   const auto of_workflows = [all_words](const char* name, decltype(parts.run_flow) run) {
     return [all_words, name, run](const Arguments& arguments, const config::Config& config) -> int {
@@ -201,7 +215,8 @@ std::vector<Command> Commands(const Arguments& all_words, const LinkedParts& par
       {"verify", "Proves that tables equal their source database, and names the rows that differ", nullptr},
       {"sqlpassword", "A line for the users' file of the SQL gateway", sql::RunSqlPassword},
       {"cluster", "A local cluster: start, status, stop, kill, restart, grow, logs", nullptr},
-      {"backup", "Copies the metadata of the running NameNode, JobTracker and coordinators into a directory", RunBackup},
+      {"backups", "Backups of everything, to a directory, S3 or another cluster: create, list, verify, restore, expire", backups},
+      {"backup", "Copies only the metadata of the running NameNode, JobTracker and coordinators into a directory", RunBackup},
       {"restore", "Verifies a backup and builds the directories of stopped masters from it", RunRestore},
       {"doctor", "Everything that is wrong with the cluster, each with its cause and the command to run", RunDoctor},
       {"health", "Uses each service once, as a client does, and reports how long it took", RunHealth},
@@ -292,6 +307,8 @@ Status PrepareDaemon(const std::string& role, config::Config* config) {
                            "'s; see `tusk config show --origin`");
   }
   TUSK_TRY(FindOwnAddresses(config));
+  if (role == "namenode" && config->Get(dfs::kUndoWarehouse).empty())
+    TUSK_TRY(config->Set(dfs::kUndoWarehouse.name, config->Get(sql::kWarehouse)));
   // It works for the requests that it gets, and so do its tasks, not for the one that it was started in.
   ::unsetenv("TRACEPARENT");
   trace::UseEnvironment();

@@ -4,13 +4,14 @@
 #include <string>
 #include <vector>
 
+#include "cluster/backup/backups_flags.h"
 #include "ingest/client/ingest_client.h"
 #include "ingest/command/ingest.h"
 #include "tablets/shell/shell.h"
 
 namespace tusk::cluster {
 
-// What only the programs tusk_ingest, tusk_tablets, tusk_flow and tusk_console have.
+// What only the programs tusk_ingest, tusk_tablets, tusk_flow, tusk_console and tusk_backups have.
 struct LinkedParts {
   int (*run_ingest)(const sql::IngestFlags& flags, const config::Config& config) = nullptr;
   Result<sql::IngestClient> (*connect)(const sql::IngestOptions& options) = nullptr;
@@ -20,6 +21,7 @@ struct LinkedParts {
   int (*run_flow)(const std::vector<std::string>& arguments, const config::Config& config) = nullptr;
   int (*run_oozie)(const std::vector<std::string>& arguments, const config::Config& config) = nullptr;
   int (*run_console)(const config::Config& config) = nullptr;
+  int (*run_backups)(const backup::BackupsFlags& flags, const config::Config& config) = nullptr;
 };
 
 // The exit code. `hadoop_files`: Hadoop's configuration files of the environment, below what the arguments say.

@@ -53,7 +53,7 @@ struct Flags {
   bool ingest = false;
   bool tablets = false;
   bool flows = false;
-  bool no_console = false;
+  bool no_console = false, for_restore = false;
   bool json = false;
   bool follow = false;
   size_t lines = 20;
@@ -206,6 +206,12 @@ int Start(const Flags& flags) {
   }
   layout = PlanWithMonitoring(*options, monitoring);
   if (!layout.ok()) return cli::Fail(kProgram, layout.status());
+  if (flags.for_restore) {
+    std::erase_if(layout->processes, [](const ProcessSpec& process) {
+      return process.role != "namenode" && process.role != "datanode" && process.role != "jobtracker" &&
+             process.role != "tasktracker";
+    });
+  }
   std::filesystem::create_directories(flags.directory, error);
   if (error) return cli::Fail(kProgram, IoError("cannot make the folder " + flags.directory + ": " + error.message()));
   const auto plan_growth = [&](int masters) {
@@ -373,6 +379,7 @@ int RunCluster(const std::vector<std::string>& arguments, const std::string& con
   start->add_flag("--flows", flags.flows, "Also a scheduler of workflows beside each JobTracker, for `tusk flow` and `oozie`");
   start->add_flag("--no-console", flags.no_console, "Without the console, which is otherwise at SUBNET.254:8888");
   start->add_flag("--secure", flags.secure, "TLS between all processes, with files made in DIR/security");
+  start->add_flag("--for-restore", flags.for_restore, "Only the DFS and the trackers, for `tusk backups restore`");
   start->add_flag("--foreground", flags.foreground, "Stay in the foreground until interrupted");
   start->add_flag("--json", flags.json, "For programs");
   CLI::App* status = with_directory(app.add_subcommand("status", "Show the processes; exit code 4 if one is down"));

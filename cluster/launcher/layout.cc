@@ -85,6 +85,10 @@ class LayoutBuilder {
       Set(process, kind.own_address_setting, process.master_address);
       Set(process, prefix + "http_address", process.pages.ToString());
     }
+    const auto is_undo = [](const auto& setting) { return setting.first == "undo.keep"; };
+    // A released `tusk` would refuse this section in the configuration file.
+    if (process.role == "namenode" && options_.sql && std::ranges::none_of(options_.settings, is_undo))
+      Set(process, "undo.keep", "24h");
     Set(process, prefix + "dir", process.data_directory);
   }
 

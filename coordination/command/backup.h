@@ -12,6 +12,8 @@ namespace tusk::coordination {
 
 // Copies the state of the group that answers at coordination.client_address into `file`.
 Status BackUpCoordinators(const config::Config& config, const std::string& file);
+// The same for the group at coordination.service.
+Status BackUpService(const config::Config& config, const std::string& file);
 // Verifies the file and returns a line that says what it holds.
 Result<std::string> DescribeCoordinatorBackup(const std::string& file);
 Status RestoreCoordinator(const std::string& file, const std::string& directory, int64_t now_ms);

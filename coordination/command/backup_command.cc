@@ -8,6 +8,7 @@
 
 #include "common/base/clock.h"
 #include "common/base/try.h"
+#include "common/rpc/leader_client.h"
 #include "coordination/command/backup.h"
 #include "coordination/command/member_command.h"
 #include "coordination/protocol/settings.h"
@@ -17,8 +18,8 @@
 namespace tusk::coordination {
 namespace {
 
-Result<LogIndex> FetchFromAnyCoordinator(Client& client, const std::string& secret, const std::string& file) {
-  TUSK_ASSIGN(const auto coordinators, FindCoordinators(client));
+Result<LogIndex> FetchFromAny(const std::vector<net::Endpoint>& coordinators, const std::string& secret,
+                              const std::string& file) {
   LoopThread loop("backup");
   rpc::Client calls(loop, {});
   Status last = Unavailable("the group names no coordinator");
@@ -28,6 +29,11 @@ Result<LogIndex> FetchFromAnyCoordinator(Client& client, const std::string& secr
     last = index.status();
   }
   return last;
+}
+
+Result<LogIndex> FetchFromAnyCoordinator(Client& client, const std::string& secret, const std::string& file) {
+  TUSK_ASSIGN(const auto coordinators, FindCoordinators(client));
+  return FetchFromAny(coordinators, secret, file);
 }
 
 Result<int> Backup(Client& client, const std::string& secret, const std::string& file) {
@@ -58,6 +64,11 @@ Result<int> Restore(const std::string& file, const std::string& directory) {
 Status BackUpCoordinators(const config::Config& config, const std::string& file) {
   TUSK_ASSIGN(const auto client, Client::Connect({.servers = config.Get(kClientAddress), .user_and_password = {}}));
   return FetchFromAnyCoordinator(*client, config.Get(kGroupSecret), file).status();
+}
+
+Status BackUpService(const config::Config& config, const std::string& file) {
+  TUSK_ASSIGN(const auto coordinators, rpc::ParseAddressList(config.Get(kCoordinationService)));
+  return FetchFromAny(coordinators, config.Get(kGroupSecret), file).status();
 }
 
 Result<std::string> DescribeCoordinatorBackup(const std::string& file) {

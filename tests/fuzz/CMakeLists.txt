@@ -46,6 +46,7 @@ tusk_fuzz(job_history SOURCES job_history_fuzz.cc RUNS 20000 DEPS tusk::mapreduc
 tusk_fuzz(job_facts SOURCES job_facts_fuzz.cc RUNS 20000 DEPS tusk::common_rpc tusk::mapreduce_jobtracker_engine tusk::mapreduce_protocol)
 tusk_fuzz(stream_log SOURCES stream_log_fuzz.cc RUNS 20000 DEPS tusk::mapreduce_datastream tusk::mapreduce_log_events)
 tusk_fuzz(backup_files SOURCES backup_files_fuzz.cc RUNS 3000 DEPS tusk::cluster_backup_manifest tusk::mapreduce_jobtracker)
+tusk_fuzz(backup_repository SOURCES backup_repository_fuzz.cc RUNS 5000 DEPS tusk::cluster_backup_repository tusk::common_s3)
 tusk_fuzz(fsimage SOURCES fsimage_fuzz.cc RUNS 5000 DEPS tusk::common_storage tusk::dfs_namenode)
 tusk_fuzz(namespace_records SOURCES namespace_records_fuzz.cc RUNS 50000 DEPS tusk::dfs_namenode)
 tusk_fuzz(namespace_edits SOURCES namespace_edits_fuzz.cc RUNS 1000 DEPS tusk::coordination_log tusk::dfs_namenode tusk::dfs_protocol)

@@ -210,6 +210,11 @@ Result<std::vector<Input>> Client::ChangedInputs(const RunKey& key) {
   return inputs;
 }
 
+Result<ExportedFlows> Client::Export(bool with_state) {
+  TUSK_ASSIGN(const auto reply, impl_->Call(kExportFlows, [&](auto request) { request.setWithFlows(with_state); }));
+  return ExportedFlows{reply->getClusterId(), reply->getLastId(), StringOf(reply->getState())};
+}
+
 Status Client::WriteLog(const FlowStatus& flow, const Run& run, const Attempt& attempt, std::ostream& out) {
   const std::string name = LogName(attempt.id);
   const auto page =

@@ -45,6 +45,13 @@ struct FlowStatus {
   std::string directory{};  // In the DFS, with the logs of the runs.
 };
 
+struct ExportedFlows {
+  uint64_t cluster_id = 0, last_id = 0;
+  std::string state{};  // State::Snapshot
+
+  static void Fields(auto& self, auto visit) { visit(self.cluster_id, self.last_id, self.state); }
+};
+
 class Client {
  public:
   // `config` has the sections dfs and scheduler. No request is sent yet.
@@ -70,6 +77,9 @@ class Client {
   Result<std::string> Why(const std::string& flow, std::optional<int64_t> time_s);
   // Returns the inputs of an ended run that have changed since, as the flow's owner sees them.
   Result<std::vector<Input>> ChangedInputs(const RunKey& key);
+
+  // This is for backups, and needs an administrator.
+  Result<ExportedFlows> Export(bool with_state);
 
   // Writes what the attempt has printed so far, which it reads from the DFS with the caller's rights.
   Status WriteLog(const FlowStatus& flow, const Run& run, const Attempt& attempt, std::ostream& out);

@@ -108,10 +108,19 @@ class AttemptExecution : public std::enable_shared_from_this<AttemptExecution> {
     if (is_inherited_) {
       TUSK_ASSIGN(const auto job, cluster_.jobs.Find(token_));
       TUSK_ASSIGN(const bool has_log, files->Exists(paths_.log));
-      if (job || has_log) return std::optional<Action>();
+      if (job) return std::optional<Action>();
+      if (has_log) return ResolveLostAttempt(*files);
     }
     TUSK_ASSIGN(Action action, Resolve(*files));
     return std::optional(std::move(action));
+  }
+
+  // The JobTracker does not know the job, as after a restore. If it has left no result, a new task finds out what has happened.
+  Result<std::optional<Action>> ResolveLostAttempt(dfs::FileSystem& files) const {
+    Result<Action> action = Resolve(files);
+    if (IsPassing(action.status())) return action.status();
+    if (!action.ok() || action->kind == Action::Kind::kNone) return std::optional<Action>();
+    return std::optional(*std::move(action));
   }
 
   void Execute() {

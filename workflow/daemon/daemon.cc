@@ -20,12 +20,12 @@
 #include "workflow/daemon/pages.h"
 #include "workflow/daemon/service.h"
 #include "workflow/page/flow_metrics.h"
+#include "workflow/protocol/directory.h"
 #include "workflow/protocol/settings.h"
 
 namespace tusk::flow {
 namespace {
 
-constexpr metadata::Role kSchedulerRole{"scheduler", "scheduler", "scheduler.dir"};
 // Whoever needs the DFS tries again, and one try must not hold up a stop.
 constexpr std::chrono::milliseconds kSchedulerDfsPatience{5'000};
 constexpr size_t kMaxQueuedWork = size_t{1} << 24;
@@ -116,7 +116,7 @@ class SchedulerDaemon {
     options.addresses_setting = kSchedulerAddress.name;
     options.admin_command = "tusk haadmin --scheduler";
     options.directory = directory_;
-    options.log.directory = storage::JoinPath(directory_, "flow-log");
+    options.log.directory = storage::JoinPath(directory_, kFlowLogDirectory);
     // Only whole segments are dropped after a snapshot.
     options.log.segment_bytes = std::clamp<uint64_t>(config_.Get(kSchedulerSnapshotBytes), 64 << 10, options.log.segment_bytes);
     options.addresses = addresses;

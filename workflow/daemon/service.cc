@@ -199,9 +199,25 @@ Task<Status> Service::ListChangedInputs(std::string caller, RunKey key, wire::Ch
   co_return OkStatus();
 }
 
+Task<Status> Service::Export(std::string caller, bool with_flows, wire::ExportReply::Builder reply) {
+  if (!caller.empty()) {
+    const Status allowed = co_await requests_.Run([&] { return access_.Check(caller, "", "back up the flows"); });
+    TUSK_CO_TRY(allowed);
+  }
+  const Operation copy = [&](Scheduler& scheduler, int64_t) {
+    reply.setClusterId(master_.parts().group.cluster_id());
+    reply.setLastId(scheduler.state().last_id);
+    if (with_flows) reply.setState(DataOf(scheduler.state().Snapshot()));
+    return OkStatus();
+  };
+  co_return co_await Serve("", "", copy);
+}
+
 void Service::AddMethods(rpc::Server& server) {
   using Call = const rpc::CallContext&;
   server.Handle(kAddFlow, [this](Call call, auto request, auto reply) { return Add(call, request, reply); });
+  server.Handle(kExportFlows,
+                [this](Call call, auto request, auto reply) { return Export(CallerOf(call), request.getWithFlows(), reply); });
   server.Handle(kChangeFlow, [this](Call call, wire::ChangeRequest::Reader request, wire::ChangeReply::Builder reply) {
     return Serve(CallerOf(call), StringOf(request.getFlow()), [this, request, reply](Scheduler& scheduler, int64_t now_ms) {
       return Change(scheduler, now_ms, request, reply);

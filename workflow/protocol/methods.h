@@ -14,5 +14,6 @@ inline constexpr rpc::Method<wire::StatusRequest, wire::StatusReply> kFlowStatus
 inline constexpr rpc::Method<wire::WhyRequest, wire::WhyReply> kExplainFlow{504, "explain_flow", rpc::Repeat::kSafe};
 inline constexpr rpc::Method<wire::ChangedInputsRequest, wire::ChangedInputsReply> kChangedInputs{505, "changed_inputs",
                                                                                                   rpc::Repeat::kSafe};
+inline constexpr rpc::Method<wire::ExportRequest, wire::ExportReply> kExportFlows{506, "export_flows", rpc::Repeat::kSafe};
 
 }  // namespace tusk::flow

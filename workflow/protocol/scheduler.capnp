@@ -87,3 +87,10 @@ struct StepOutcome {              # the output of a step's job
   outputs @3 :List(Property);
   mayRetry @4 :Bool;
 }
+
+struct ExportRequest { withFlows @0 :Bool; }  # administrators only
+struct ExportReply {
+  clusterId @0 :UInt64;
+  lastId @1 :UInt64;              # it rises with each attempt of a step
+  state @2 :Data;                 # a snapshot: docs/formats/workflows.md
+}

@@ -1,0 +1,124 @@
+#include "cluster/backup/full/command.h"
+
+#include <cstdio>
+#include <iostream>
+#include <set>
+
+#include "cluster/backup/full/create.h"
+#include "cluster/backup/full/expiry.h"
+#include "cluster/backup/full/restore.h"
+#include "cluster/backup/full/transfer_job.h"
+#include "common/base/clock.h"
+#include "common/base/json_writer.h"
+#include "common/base/try.h"
+#include "common/base/units.h"
+#include "common/cli/exit_code.h"
+#include "common/cli/terminal_output.h"
+#include "coordination/protocol/settings.h"
+
+namespace tusk::cluster::backup {
+namespace {
+
+Status ListBackups(const Context& context) {
+  TUSK_ASSIGN(const std::vector<Backup> backups, context.repository.List());
+  if (backups.empty()) return NotFound(context.flags.repository + " has no backups");
+  JsonLines json(context.flags.json ? &std::cout : nullptr);
+  for (const Backup& backup : backups) {
+    if (backup.state == Backup::State::kExpired) continue;
+    const Result<std::string> summary =
+        backup.state == Backup::State::kComplete ? context.repository.Read(backup, kSummaryObject) : Corruption("");
+    if (summary.status().code() != Code::kCorruption) TUSK_TRY(summary.status());
+    const std::string state = backup.state == Backup::State::kUnfinished ? "unfinished" : summary.ok() ? "complete" : "damaged";
+    const std::string text = summary.ok() ? *summary : "";
+    if (json) {
+      json.Next().Object("id", IdText(backup.id), "begun_ms", backup.id, "state", state, "summary", text);
+    } else {
+      std::printf("%s  %-10s  %s\n", IdText(backup.id).c_str(), state.c_str(), text.c_str());
+    }
+  }
+  return OkStatus();
+}
+
+Status VerifyFullBackup(const Context& context) {
+  TUSK_ASSIGN(const Backup backup, context.repository.Choose(context.flags.backup));
+  for (const ManifestFile& object : backup.manifest.files) {
+    if (object.name != kIndexObject) TUSK_TRY(context.repository.Read(backup, object.name));
+  }
+  TUSK_ASSIGN(const Index index, context.repository.ReadIndex(backup));
+  std::vector<Piece> pieces;
+  ForEachExtent(index.entries, [&pieces](const Entry& entry, const Extent& extent) {
+    pieces.push_back({entry.path, 0, {extent}});
+  });
+  TUSK_ASSIGN(const auto results, RunTransfer(context, backup.id, Direction::kVerify, PlanReads(std::move(pieces))));
+  std::set<std::string> damaged;
+  for (const BatchResult& result : results) damaged.insert(result.damaged.begin(), result.damaged.end());
+  for (const std::string& path : damaged) std::printf("damaged: %s\n", cli::ListedName(path).c_str());
+  if (!damaged.empty())
+    return Corruption("the backup " + IdText(backup.id) +
+                      " is damaged, and later ones may share that data; take a new one with --full");
+  std::printf("The backup %s is intact.\n", IdText(backup.id).c_str());
+  return OkStatus();
+}
+
+Result<std::vector<BackupId>> BackupsToExpire(const Context& context) {
+  const BackupsFlags& flags = context.flags;
+  TUSK_ASSIGN(const std::vector<Backup> backups, context.repository.List());
+  if (backups.empty()) return NotFound(flags.repository + " has no backups");
+  if (!flags.backup.empty()) {
+    const std::optional<BackupId> id = ParseId(flags.backup);
+    if (id && std::ranges::count(backups, *id, &Backup::id) > 0) return std::vector{*id};
+    return NotFound("the repository has no backup " + flags.backup + "; see `tusk backups list`");
+  }
+  int64_t before_ms = INT64_MAX;
+  if (!flags.older_than.empty()) {
+    TUSK_ASSIGN(const std::chrono::milliseconds age, ParseDuration(flags.older_than));
+    before_ms = Clock::System().WallMillis() - age.count();
+  }
+  // Good backups must not give way to a broken one.
+  TUSK_ASSIGN(const Backup newest, context.repository.Choose(""));
+  TUSK_ASSIGN(const Index index, context.repository.ReadIndex(newest));
+  TUSK_TRY(context.repository.CheckPacks(index.entries));
+  return ChooseExpired(backups, flags.keep, before_ms);
+}
+
+Status ExpireBackups(const Context& context) {
+  TUSK_ASSIGN(const std::vector<BackupId> ids, BackupsToExpire(context));
+  TUSK_ASSIGN(const uint64_t bytes, Expire(context.repository, ids));
+  for (const BackupId id : ids) std::printf("expired: %s\n", IdText(id).c_str());
+  std::printf("Deleted %s bytes.\n", std::to_string(bytes).c_str());
+  return OkStatus();
+}
+
+Status RunBackupsVerb(const BackupsFlags& flags, config::Config config) {
+  // Only a cluster with tablet servers has to set it.
+  if (config.Get(coordination::kCoordinationService) == coordination::kCoordinationService.default_text) {
+    const std::string members = config.Get(coordination::kMembers);
+    TUSK_TRY(config.Set(coordination::kCoordinationService.name,
+                        members.empty() ? config.Get(coordination::kMemberAddress) : members));
+  }
+  TUSK_ASSIGN(const auto options, dfs::ClientOptions::FromConfig(config));
+  TUSK_ASSIGN(const auto files, dfs::FileSystem::Connect(options));
+  TUSK_ASSIGN(const Place place, ParsePlace(flags.repository, config, *files));
+  TUSK_ASSIGN(const auto objects, OpenObjects(place, files));
+  dfs::BackupCalls calls(options);
+  Repository repository(*objects);
+  const Context context{flags, config, files, calls, place, repository};
+  const std::map<std::string, Status (*)(const Context&)> verbs{{"create", CreateBackup},
+                                                                {"list", ListBackups},
+                                                                {"verify", VerifyFullBackup},
+                                                                {"restore", RestoreBackup},
+                                                                {"expire", ExpireBackups}};
+  return verbs.at(flags.verb)(context);
+}
+
+}  // namespace
+
+int RunBackups(const BackupsFlags& flags, const config::Config& config) {
+  const Status done = RunBackupsVerb(flags, config);
+  if (done.ok()) return cli::kExitOk;
+  std::fflush(stdout);
+  const int code = cli::Fail("tusk backups " + flags.verb, done);
+  return flags.verb == "verify" && done.code() == Code::kCorruption ? cli::kExitFindings : code;
+}
+
+}  // namespace tusk::cluster::backup

@@ -1,0 +1,90 @@
+"""`tusk backups`: what an increment copies, damaged and killed backups, and restoring parts."""
+import json
+import re
+import unittest
+
+from local_cluster import LocalCluster, seeded_random
+from waiting import wait_until
+
+
+class Backups(unittest.TestCase):
+    def setUp(self):
+        self.cluster = self.enterContext(LocalCluster("--no-console", "--set", "dfs.block_size=1m", nodes=1))
+        self.tusk = self.cluster.tusk
+        self.repository = self.cluster.scratch / "repository"
+        self.text = seeded_random("backups").randbytes(1_500_000).hex()
+        self.tusk("dfs", "-put", "-", "/file", stdin=self.text)
+
+    def create(self, *flags):
+        """Returns the id and the number of copied bytes."""
+        output = self.tusk("backups", "create", self.repository, *flags)
+        return re.search(r"backup (\S+) is complete", output)[1], int(re.search(r"copied: (\d+)", output)[1])
+
+    def restored(self, path, backup):
+        self.tusk("backups", "restore", self.repository, "--backup", backup, "--path", path, "--to", f"/{backup}")
+        return self.tusk("dfs", "-cat", f"/{backup}")
+
+    def states(self):
+        return [backup["state"] for backup in json.loads(self.tusk("backups", "list", self.repository, "--json"))]
+
+    def test_an_increment_has_the_changed_blocks_and_outlives_its_base(self):
+        first, _ = self.create()
+        self.tusk("dfs", "-mv", "/file", "/moved")
+        self.assertEqual(self.create()[1], 0)
+        self.tusk("dfs", "-truncate", "-w", "2999999", "/moved")
+        self.tusk("dfs", "-appendToFile", "-", "/moved", stdin="!")
+        last, copied = self.create()
+        self.assertLess(copied, 1 << 20)
+        self.assertTrue(self.restored("/file", first) == self.text)
+        self.tusk("backups", "expire", self.repository, "--keep", "1")
+        self.assertTrue(self.restored("/moved", last) == self.text[:-1] + "!")
+
+    def test_damage_to_any_object_is_found(self):
+        backup, _ = self.create()
+        for name in "0.pack", "index", "coordinator", "summary", "manifest":
+            file = self.repository / backup / name
+            good = file.read_bytes()
+            for bad in good[:-2], good[:25] + bytes([good[25] ^ 1]) + good[26:]:
+                file.write_bytes(bad)
+                self.cluster.expect("tusk", "backups", "verify", self.repository, code=4)
+                if name in ("0.pack", "index", "manifest"):
+                    self.assertIn("damaged", self.cluster.refused("backups", "restore", self.repository, "--path", "/file", "--to", "/copy"))
+                    self.cluster.refused("dfs", "-ls", "/copy")
+            file.write_bytes(good)
+        self.assertTrue(self.restored("/file", backup) == self.text)
+        (self.repository / backup / "0.pack").unlink()
+        self.assertIn("damaged: /file", self.cluster.refused("backups", "verify", self.repository))
+        self.create()
+        self.tusk("backups", "verify", self.repository)
+
+    def test_a_killed_backup_is_never_restored_and_leaves_nothing_for_good(self):
+        self.cluster.pause("node1/tasktracker")
+        with self.cluster.spawn("tusk", "backups", "create", self.repository, "--job", log=self.cluster.scratch / "log") as killed:
+            try:
+                job = wait_until(lambda: re.search(r"job_\w+", self.tusk("job", "list")), "the backup's job")[0]
+            finally:
+                killed.kill()
+        self.cluster.resume("node1/tasktracker")
+        self.tusk("job", "wait", job)
+        self.assertEqual(self.states(), ["unfinished"])
+        self.assertIn("no complete backup", self.cluster.refused("backups", "restore", self.repository, "--path", "/file", "--to", "/copy"))
+        self.create()
+        self.tusk("backups", "expire", self.repository, "--keep", "5")
+        self.assertEqual(self.states(), ["complete"])
+        self.assertEqual(self.tusk("dfs", "-ls", "-C", "/.snapshot"), "")
+
+    def test_a_restored_table_takes_nothing_from_the_original(self):
+        self.cluster.csv_rows("CREATE TABLE t (id serial PRIMARY KEY, n int); INSERT INTO t (n) VALUES (5); GRANT SELECT ON t TO ann")
+        self.create()
+        self.assertIn("exists", self.cluster.refused("backups", "restore", self.repository, "--table", "t"))
+        self.tusk("backups", "restore", self.repository, "--table", "T", "--to", 'public."a/b"')
+        self.assertEqual(self.cluster.sql("ann", 'TABLE "a/b"'), "1|5")
+        self.cluster.csv_rows('DROP TABLE "a/b"; INSERT INTO t (n) VALUES (6)')
+        self.assertEqual(self.cluster.csv_rows("SELECT count(DISTINCT id) FROM t"), ["2"])
+
+    def test_a_cluster_in_use_is_not_overwritten(self):
+        self.create()
+        self.assertIn("superuser", self.cluster.refused("backups", "create", self.repository, user="ann").lower())
+        self.assertIn("is running", self.cluster.refused("backups", "restore", self.repository))
+        self.cluster.kill("sqlgateway")
+        self.assertIn("empty file system", self.cluster.refused("backups", "restore", self.repository, "files"))

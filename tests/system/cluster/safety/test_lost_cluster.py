@@ -1,0 +1,133 @@
+"""A secured cluster with three masters is backed up under load, destroyed, and restored with other addresses, nodes and keys."""
+import concurrent.futures
+import json
+import tempfile
+import threading
+import unittest
+
+from local_cluster import BIN, SUBNET, CommandFailed, LocalCluster
+from waiting import wait_until
+
+SERVICES = ("--secure", "--ingest", "--tablets", "--flows", "--no-console", "--set", "mapreduce.map_slots=4", "--set", "tablets.collect_interval=1s")
+OTHER_SUBNET = f"127.0.{int(SUBNET.split('.')[2]) + 1}"
+DAYS = 31
+FLOW = f"""schedule = "0 0 * * *"
+start = 2024-01-01
+end = 2024-01-{DAYS}
+wait = ["/days/${{day}}"]
+[step.note]
+sql = "SELECT pg_sleep(0.3); INSERT INTO days VALUES (${{day}})"
+"""
+TABLES = ["CREATE TABLE events (id bigint, note text, day date)", "CREATE TABLE days (day date)",
+          "CREATE TABLE debits (id int, serial serial)", "CREATE TABLE credits (id int)", "GRANT SELECT ON credits TO ann",
+          "CREATE TABLE lines (id bigint, note text, day date) WITH (location = '/lines', format = 'json')",
+          "CREATE MATERIALIZED VIEW total WITH (refresh = 'continuous') AS SELECT count(*), sum(id) FROM events"]
+
+
+def put_line(cluster, number):
+    cluster.tusk("dfs", "-put", "-", f"/lines/{number}.json", stdin=json.dumps({"id": number}) + "\n")
+
+
+# Each writer stores 1, 2, 3 ... in one service, and its reader returns the numbers.
+WRITERS = {
+    "events": (lambda cluster, number: cluster.tusk("ingest", "load", "events", "-", stdin=json.dumps({"id": number})),
+               lambda cluster: cluster.csv_rows("SELECT id FROM events")),
+    "transactions": (lambda cluster, number: cluster.csv_rows(f"BEGIN; INSERT INTO debits VALUES ({number}); INSERT INTO credits VALUES ({number}); COMMIT"),
+                     lambda cluster: cluster.csv_rows("SELECT CASE WHEN d.id = c.id THEN id ELSE 0 END FROM debits d FULL JOIN credits c USING (id)")),
+    "lines": (put_line, lambda cluster: cluster.csv_rows("SELECT id FROM lines")),
+    "cells": (lambda cluster, number: cluster.tusk("tablets", "put", "cells", str(number), "f:v", "x"),
+              lambda cluster: [line.split()[0] for line in cluster.tusk("tablets", "scan", "cells").splitlines() if "f:v" in line]),
+    "znodes": (lambda cluster, number: cluster.tusk("coord", "create", f"/numbers/{number}"), lambda cluster: cluster.tusk("coord", "ls", "/numbers").split()),
+}
+
+
+def release_day(cluster, number):
+    cluster.tusk("dfs", "-mkdir", "-p", f"/days/2024-01-{min(number, DAYS):02}")
+
+
+def attributes(cluster):
+    commands = (["dfs", "-ls", "-R", "/kept"], ["dfs", "-getfacl", "-R", "/kept"], ["dfs", "-getfattr", "-R", "-d", "/kept"], ["dfs", "-count", "-q", "/kept"],
+                ["dfs", "-stat", "%Y %o", "/kept", "/kept/ann/é *"], ["dfs", "-checksum", "/kept/ann/é *"], ["dfs", "-cat", "/kept/link"],
+                ["storagepolicies", "-getStoragePolicy", "-path", "/kept/ann"], ["tablets", "user_permission", "cells"])
+    return [cluster.tusk(*words) for words in commands] + [line for line in cluster.tusk("dfsadmin", "-userQuotas").split() if line == "4321"]
+
+
+def streamed(cluster, table):
+    return sorted(json.loads(line)["id"] for line in cluster.tusk("dfs", "-cat", f"/out/{table}/rows/part-*").splitlines())
+
+
+class LostCluster(unittest.TestCase):
+    def fill(self, cluster):
+        cluster.tusk("dfs", "-mkdir", "-p", "/kept/ann/empty", "/lines")
+        cluster.tusk("dfs", "-D", "dfs.block_size=1m", "-put", "-", "/kept/ann/é file", stdin="x" * 1_100_000)
+        cluster.tusk("dfs", "-put", "-", "/kept/small", stdin="small")
+        for command in ("dfs -chown -R ann:staff /kept/ann", "dfs -chmod 1750 /kept/ann", "dfs -setfacl -m user:bob:r-x,default:user:bob:r-- /kept/ann",
+                        "dfs -setfattr -n user.colour -v red /kept/small", "dfs -ln -s small /kept/link", "dfsadmin -setQuota 99 /kept", "dfsadmin -setUserQuota 4321 ann",
+                        "storagepolicies -setStoragePolicy -path /kept/ann -policy ONE_SSD", "tablets create cells f --split 5", "tablets grant cells ann read",
+                        "coord create /numbers"):
+            cluster.tusk(*command.split())
+        for statement in TABLES:
+            cluster.csv_rows(statement)
+        cluster.expect(BIN / "follow_rows", "events", "/out/events", "--name", "events")
+        cluster.expect(BIN / "follow_rows", "lines", "/out/lines", "--name", "lines", "--external")
+        (cluster.scratch / "daily.toml").write_text(FLOW)
+        cluster.tusk("flow", "add", "daily.toml")
+
+    def back_up_under_load(self, cluster, repository):
+        """Returns how many numbers each writer had stored when the last backup began."""
+        writers = {name: write for name, (write, _) in WRITERS.items()} | {"days": release_day}
+        written, stop = dict.fromkeys(writers, 0), threading.Event()
+
+        def keep_writing(name):
+            while not stop.wait(0.3 if name == "days" else 0.02):
+                writers[name](cluster, written[name] + 1)
+                written[name] += 1
+
+        with concurrent.futures.ThreadPoolExecutor(len(writers)) as pool:
+            running = [pool.submit(keep_writing, name) for name in writers]
+            try:
+                wait_until(lambda: streamed(cluster, "events") and streamed(cluster, "lines"), "the streams' first rows", retry_on=(CommandFailed,))
+                for _ in range(2):
+                    acknowledged = dict(written)
+                    cluster.tusk("backups", "create", repository)
+            finally:
+                stop.set()
+                for writer in running:
+                    writer.result()
+        return acknowledged
+
+    def test_everything_is_back_and_the_pipelines_go_on(self):
+        repository = self.enterContext(tempfile.TemporaryDirectory())
+        with LocalCluster(*SERVICES, nodes=2, masters=3) as old:
+            self.fill(old)
+            acknowledged = self.back_up_under_load(old, repository)
+            before = attributes(old)
+            old.kill("all")
+        flags = (*SERVICES, "--set", f"isolation.read_paths={repository}")
+        with LocalCluster("--for-restore", *flags, nodes=3, masters=3, subnet=OTHER_SUBNET) as new:
+            new.tusk("backups", "restore", repository, "--job")
+            new.stop()
+            new.flags = new.flags[1:]
+            new.start()
+            self.assertEqual(attributes(new), before)
+            self.assertNotEqual(new.sql("ann", "SELECT count(*) FROM credits"), "0")
+            self.assertIn("42501", new.psql("ann", "DELETE FROM credits").stderr)
+            stored = {}
+            for name, (write, read) in WRITERS.items():
+                count = len(read(new))
+                self.assertGreaterEqual(count, acknowledged[name], name)
+                write(new, count + 1)
+                stored[name] = list(range(1, count + 2))
+                self.assertEqual(sorted(map(int, read(new))), stored[name], name)
+            self.assertEqual(new.csv_rows("SELECT count(*) - count(DISTINCT serial) FROM debits"), ["0"])
+            for number in range(1, DAYS + 1):
+                release_day(new, number)
+            for table in "events", "lines":
+                new.tusk("stream", "restart", table)
+                wait_until(lambda table=table: stored[table][-1] in streamed(new, table), f"the stream of {table}")
+                self.assertEqual(streamed(new, table), stored[table])
+            wait_until(lambda: new.csv_rows("TABLE total") == [f"{len(stored['events'])},{sum(stored['events'])}"], "the view")
+            wait_until(lambda: new.csv_rows("SELECT count(DISTINCT day) FROM days") == [str(DAYS)], "the flow's runs", interval=0.5)
+            self.assertEqual(new.csv_rows("SELECT count(*) FROM days"), [str(DAYS)])
+            new.tusk("backups", "create", repository)
+            new.tusk("backups", "verify", repository)

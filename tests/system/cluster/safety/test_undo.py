@@ -1,0 +1,72 @@
+"""UNDROP, RESTORE and PURGE DROPPED, as an ordinary user of a new cluster."""
+import unittest
+
+from local_cluster import LocalCluster
+from waiting import wait_until
+
+
+class Undo(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.cluster = cls.enterClassContext(LocalCluster("--secure", "--ingest", "--no-console", nodes=1))
+
+    def sql(self, *statements):
+        return self.cluster.sql("ann", *statements).split()
+
+    def refused(self, sqlstate, *statements, user="ann"):
+        self.assertIn(f"ERROR:  {sqlstate}", self.cluster.psql(user, *statements).stderr)
+
+    def test_a_table_returns_with_all_that_belongs_to_it(self):
+        self.sql("CREATE TABLE t (id serial, n int)", "GRANT SELECT ON t TO bob", "INSERT INTO t (n) VALUES (5)", "CREATE VIEW v AS TABLE t")
+        self.cluster.tusk("ingest", "load", "t", "-", stdin='{"id": 0, "n": 6}', user="ann")
+        self.sql("DROP TABLE t CASCADE")
+        self.refused("42P01", "UNDROP TABLE t", user="bob")
+        self.refused("42P01", "UNDROP VIEW v")
+        self.refused("42809", "UNDROP VIEW t")
+        self.refused("25001", "BEGIN", "UNDROP TABLE t")
+        self.refused("25006", "SET default_transaction_read_only = on", "UNDROP TABLE t")
+        self.sql("UNDROP TABLE t", "undrop view public.V;", "INSERT INTO t (n) VALUES (7)")
+        self.assertEqual(self.sql("SELECT count(DISTINCT id), sum(n) FROM v"), ["3|18"])
+        self.assertEqual(self.cluster.sql("bob", "SELECT sum(n) FROM t"), "18")
+        self.refused("2BP01", "DROP TABLE t")
+
+    def test_the_last_of_one_name_returns_first(self):
+        for number in 1, 2, 3:
+            self.sql(f'CREATE TABLE "a/b" AS SELECT {number}', 'DROP TABLE "a/b"')
+        for number in 3, 2:
+            self.assertEqual(self.sql('UNDROP TABLE "a/b"', 'TABLE "a/b"'), [str(number)])
+            self.refused("42P07", 'UNDROP TABLE "a/b"')
+            self.sql(f'ALTER TABLE "a/b" RENAME TO kept{number}')
+        self.refused("42P01", "PURGE DROPPED", 'UNDROP TABLE "a/b"')
+
+    def test_schemas_partitions_and_continuous_views_return(self):
+        self.sql("CREATE SCHEMA s", "CREATE TABLE s.p (n int) PARTITION BY LIST (n)", "CREATE TABLE s.p1 PARTITION OF s.p FOR VALUES IN (1)", "INSERT INTO s.p VALUES (1)",
+                 "CREATE TABLE s.sales AS SELECT 5 AS n", "CREATE MATERIALIZED VIEW s.total WITH (refresh = 'continuous') AS SELECT sum(n) FROM s.sales",
+                 "DROP TABLE s.p", "DROP MATERIALIZED VIEW s.total", "DROP SCHEMA s CASCADE", "UNDROP SCHEMA s", "INSERT INTO s.sales VALUES (7)")
+        self.refused("0A000", "UNDROP TABLE s.p1")
+        self.assertEqual(self.sql("UNDROP MATERIALIZED VIEW s.total", "UNDROP TABLE s.p", "TABLE s.p"), ["1"])
+        wait_until(lambda: self.sql("TABLE s.total") == ["12"], "the view follows its table")
+
+    def test_restore_gives_each_earlier_state(self):
+        for options in "", "PARTITION BY LIST (part)", "WITH (delta.enableDeletionVectors = true, delta.enableChangeDataFeed = true, enforce_keys = true)":
+            self.sql("DROP TABLE IF EXISTS r", f"CREATE TABLE r (id int, part int, amount numeric, span interval, doc jsonb, PRIMARY KEY (id, part)) {options}")
+            states = []
+            for change in ("INSERT INTO r SELECT n, n % 2, 1.50, '1 day', '[1]' FROM generate_series(1, 9) n", "DELETE FROM r WHERE id = 3", "INSERT INTO r VALUES (3, 1, 2)",
+                           "UPDATE r SET amount = 0 WHERE id = 4"):
+                states.append((self.sql(change, "TABLE r ORDER BY id"), " ".join(self.sql("SELECT now()"))))
+            for version, (rows, time) in enumerate(states, 1):
+                self.assertEqual(self.sql(f"RESTORE TABLE r TO VERSION AS OF {version}", "TABLE r ORDER BY id"), rows)
+                self.assertEqual(self.sql("TRUNCATE r", f"RESTORE r TIMESTAMP AS OF '{time}'", "TABLE r ORDER BY id"), rows)
+        self.refused("42501", "RESTORE r VERSION AS OF 1", user="bob")
+        self.refused("22023", "RESTORE r VERSION AS OF 999")
+        self.refused("23514", "TRUNCATE r", "ALTER TABLE r ADD CHECK (id > 1)", "RESTORE r VERSION AS OF 1")
+        self.refused("0A000", "ALTER TABLE r DROP doc", "RESTORE r VERSION AS OF 1")
+
+
+class Expiry(unittest.TestCase):
+    def test_only_dropped_objects_go_to_the_trash_and_they_expire(self):
+        with LocalCluster("--no-console", "--set", "undo.keep=1s", nodes=1) as cluster:
+            cluster.tusk("dfs", "-touchz", "/file")
+            self.assertNotIn("trash", cluster.tusk("dfs", "-rm", "/file").lower())
+            cluster.sql("ann", "CREATE TABLE t (n int)", "DROP TABLE t")
+            wait_until(lambda: not cluster.tusk("dfs", "-ls", "-C", "/user/ann/.Trash"), "an empty trash")

@@ -1,0 +1,1 @@
+tusk_test(cluster_backup_test SOURCES repository_test.cc DEPS tusk::cluster_backup_repository)

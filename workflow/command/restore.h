@@ -1,0 +1,14 @@
+// Builds the directory of a scheduler from a backup. It becomes the first member of its group.
+//
+// Thread: any; the call blocks.
+#pragma once
+
+#include <string>
+
+#include "workflow/client/client.h"
+
+namespace tusk::flow {
+
+Status RestoreScheduler(const ExportedFlows& flows, const std::string& directory);
+
+}  // namespace tusk::flow
