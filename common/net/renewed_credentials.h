@@ -12,5 +12,7 @@ namespace tusk::net {
 
 // WireSecurity::Use ends this.
 void UseRenewedCredentials(std::function<std::shared_ptr<const WireSecurity>()> newest);
+// Any thread may call this.
+std::shared_ptr<const WireSecurity> RenewedCredentials();
 
 }  // namespace tusk::net

@@ -234,11 +234,13 @@ auto& RenewalSlot() {
 
 std::shared_ptr<const WireSecurity> ClientCredentials() {
   if (scoped_security != nullptr) return *scoped_security;
-  const std::shared_ptr<const WireSecurity> renewed = RenewalSlot() ? RenewalSlot()() : nullptr;
+  const std::shared_ptr<const WireSecurity> renewed = RenewedCredentials();
   return renewed != nullptr ? renewed : Slot();
 }
 
 }  // namespace
+
+std::shared_ptr<const WireSecurity> RenewedCredentials() { return RenewalSlot() ? RenewalSlot()() : nullptr; }
 
 void UseRenewedCredentials(std::function<std::shared_ptr<const WireSecurity>()> newest) { RenewalSlot() = std::move(newest); }
 

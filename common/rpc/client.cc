@@ -44,6 +44,15 @@ Status TimeRanOut(const CallSpec& spec, bool ever_sent, const Status& last_failu
   return ever_sent ? DeadlineExceeded(text) : Status(last_failure.code(), text);
 }
 
+// A server refuses a revoked token before it looks at the request, which can therefore be sent again with a newer one.
+bool ReconnectIfRenewed(const Status& refusal, const net::WireSecurity* used, Channel& channel) {
+  if (refusal.code() != Code::kPermissionDenied || refusal.message().find("has been revoked") == std::string::npos) return false;
+  if (net::RenewedCredentials().get() == used) return false;
+  if (const auto connection = channel.connection; connection != nullptr && channel.credentials.get() == used)
+    connection->Break(Unavailable("the token has been renewed"));
+  return true;
+}
+
 }  // namespace
 
 // One turn of the loop is one attempt: get a connection, send, await the reply.
@@ -97,6 +106,7 @@ Task<Result<RawMessage>> Client::Impl::Run(std::shared_ptr<Impl> self, CallSpec 
       header.method = spec.method;
       header.deadline_ms = MillisLeft(call.deadline());
       header.trace = spec.options.trace;
+      const auto credentials = channel->credentials;
       channel->connection->SendRequest(call, header, spec.request->getSegmentsForOutput());
       co_await call.Wait();
       failure = call.outcome();
@@ -106,6 +116,7 @@ Task<Result<RawMessage>> Client::Impl::Run(std::shared_ptr<Impl> self, CallSpec 
         if (!reply.ok()) co_return reply.status().WithContext("the reply of " + Naming(spec));
         if ((call.reply_header.flags & kError) == 0) co_return reply;
         const ServiceError error = DecodeError(*reply);
+        if (ReconnectIfRenewed(error.status, credentials.get(), *channel)) continue;
         failure = error.status;
         failed.answered = true;
         failed.sent = true;

@@ -60,6 +60,7 @@ Task<void> Client::Impl::Connect(std::shared_ptr<Impl> self, std::shared_ptr<Cha
     self->EndConnect(*channel, socket.status());
     co_return;
   }
+  channel->credentials = net::RenewedCredentials();
   channel->connection = std::make_shared<ClientConnection>(std::move(socket).value(), self, channel);
   ++channel->opened;
   channel->connection->Start();

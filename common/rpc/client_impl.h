@@ -11,6 +11,7 @@
 #include <unordered_map>
 #include <vector>
 
+#include "common/net/renewed_credentials.h"
 #include "common/rpc/backoff.h"
 #include "common/rpc/circuit_breaker.h"
 #include "common/rpc/client.h"
@@ -92,6 +93,8 @@ struct Channel {
 
   const net::Endpoint peer;
   std::shared_ptr<ClientConnection> connection;  // null, or open
+  // What net::RenewedCredentials returned before the connection was made.
+  std::shared_ptr<const net::WireSecurity> credentials;
   bool connecting = false;
   Waiters waiters;
   CircuitBreaker breaker;
