@@ -364,8 +364,13 @@ std::vector<Block> BlockStore::Damaged() const {
   return damaged;
 }
 
-Result<BlockStore::Space> BlockStore::MeasureSpace() const {
-  TUSK_ASSIGN(const auto free, space_.Measure());
+Result<BlockStore::Space> BlockStore::MeasureSpace() {
+  TUSK_ASSIGN(auto free, space_.Measure());
+  // A master on the same disk may be waiting for this space.
+  if (free.bytes < recycled_.bytes()) {
+    recycled_.Clear();
+    TUSK_ASSIGN(free, space_.Measure());
+  }
   return Space{free.capacity, used_bytes_, free.bytes + recycled_.bytes(), packed_->dead_bytes()};
 }
 

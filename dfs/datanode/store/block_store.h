@@ -133,7 +133,7 @@ class BlockStore {  // a function for each change of a replica, all under one lo
   std::vector<Block> Damaged() const;  // those that the digest leaves out
   // The highest block id and the highest generation of the replicas, finished or not, that it has held since it was opened.
   Block Highest() const;
-  Result<Space> MeasureSpace() const;
+  Result<Space> MeasureSpace();
   uint64_t used_bytes() const { return used_bytes_; }
   size_t finalized_count() const;
   size_t unfinished_count() const;  // in rbw, of this process and of former ones
