@@ -7,7 +7,7 @@ namespace tusk::dfs {
 
 inline constexpr config::Setting<config::Millis> kUndoKeep{
     "undo.keep", config::Millis(0),
-    "How long dropped SQL objects stay in the trash while dfs.trash_interval is 0; new clusters set 24h."};
+    "How long dropped sorted tables stay, and dropped SQL objects while dfs.trash_interval is 0; new clusters set 24h."};
 inline constexpr config::Setting<std::string> kUndoWarehouse{"undo.warehouse", "",
                                                              "The directory of those objects' schemas; empty: sql.warehouse."};
 

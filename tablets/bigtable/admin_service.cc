@@ -20,6 +20,14 @@ void Describe(const std::string& full_name, const wire::TableRecord& record, adm
   for (const auto& [name, family] : record.families()) (*table->mutable_column_families())[name] = family.definition();
 }
 
+void FinishOperation(const std::string& name, const wire::TableRecord& record, admin::Operation* reply) {
+  admin::Table updated;
+  Describe(name, record, admin::Table::SCHEMA_VIEW, &updated);
+  reply->set_name("operations/" + name + "/operations/" + NewId());
+  reply->set_done(true);
+  reply->mutable_response()->PackFrom(updated);
+}
+
 }  // namespace
 
 grpc::Status AdminService::CreateTable(grpc::ServerContext* call, const admin::CreateTableRequest* request, admin::Table* reply) {
@@ -71,11 +79,7 @@ grpc::Status AdminService::UpdateTable(grpc::ServerContext* call, const admin::U
     TUSK_ASSIGN(const auto table, AuthorizeTable(router_, *call, name, Permission::kAdmin));
     TUSK_ASSIGN(const wire::TableRecord record, tables_.Update(*table, request->table(), request->update_mask()));
     if (record.has_change_stream()) TUSK_TRY(AwaitEarlierWrites(router_, *table, [call] { return call->IsCancelled(); }));
-    admin::Table updated;
-    Describe(name, record, admin::Table::SCHEMA_VIEW, &updated);
-    reply->set_name("operations/" + name + "/operations/" + NewId());
-    reply->set_done(true);
-    reply->mutable_response()->PackFrom(updated);
+    FinishOperation(name, record, reply);
     return OkStatus();
   }());
 }
@@ -84,6 +88,26 @@ grpc::Status AdminService::DeleteTable(grpc::ServerContext* call, const admin::D
                                        google::protobuf::Empty*) {
   const auto table = AuthorizeTable(router_, *call, request->name(), Permission::kAdmin);
   return ToGrpc(table.ok() ? tables_.Delete(**table) : table.status());
+}
+
+grpc::Status AdminService::UndeleteTable(grpc::ServerContext* call, const admin::DeleteTableRequest* request,
+                                         admin::Operation* reply) {
+  return ToGrpc([&]() -> Status {
+    TUSK_ASSIGN(const Caller caller, CallerOf(*call));
+    TUSK_ASSIGN(const std::string name, ParseTableName(request->name()));
+    TUSK_ASSIGN(const wire::TableRecord record, tables_.Undelete(caller, name));
+    FinishOperation(request->name(), record, reply);
+    return OkStatus();
+  }());
+}
+
+grpc::Status AdminService::PurgeTable(grpc::ServerContext* call, const admin::DeleteTableRequest* request,
+                                      google::protobuf::Empty*) {
+  return ToGrpc([&]() -> Status {
+    TUSK_ASSIGN(const Caller caller, CallerOf(*call));
+    TUSK_ASSIGN(const std::string name, ParseTableName(request->name()));
+    return tables_.Purge(caller, name);
+  }());
 }
 
 grpc::Status AdminService::ModifyColumnFamilies(grpc::ServerContext* call, const admin::ModifyColumnFamiliesRequest* request,

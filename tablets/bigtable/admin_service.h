@@ -18,6 +18,9 @@ class AdminService final : public admin::BigtableTableAdmin::Service {
   grpc::Status ListTables(grpc::ServerContext* call, const admin::ListTablesRequest* request,
                           admin::ListTablesResponse* reply) override;
   grpc::Status UpdateTable(grpc::ServerContext* call, const admin::UpdateTableRequest* request, admin::Operation* reply) override;
+  grpc::Status UndeleteTable(grpc::ServerContext* call, const admin::DeleteTableRequest* request,
+                             admin::Operation* reply) override;
+  grpc::Status PurgeTable(grpc::ServerContext* call, const admin::DeleteTableRequest* request, google::protobuf::Empty*) override;
   grpc::Status DeleteTable(grpc::ServerContext* call, const admin::DeleteTableRequest* request,
                            google::protobuf::Empty* reply) override;
   grpc::Status ModifyColumnFamilies(grpc::ServerContext* call, const admin::ModifyColumnFamiliesRequest* request,

@@ -33,6 +33,8 @@ constexpr std::string_view kMethodsForUsers[] = {
     "/google.bigtable.admin.v2.BigtableTableAdmin/ListTables",
     "/google.bigtable.admin.v2.BigtableTableAdmin/UpdateTable",
     "/google.bigtable.admin.v2.BigtableTableAdmin/DeleteTable",
+    "/google.bigtable.admin.v2.BigtableTableAdmin/UndeleteTable",
+    "/google.bigtable.admin.v2.BigtableTableAdmin/PurgeTable",
     "/google.bigtable.admin.v2.BigtableTableAdmin/ModifyColumnFamilies",
     "/google.bigtable.admin.v2.BigtableTableAdmin/DropRowRange",
     "/google.bigtable.admin.v2.BigtableTableAdmin/GenerateConsistencyToken",

@@ -88,6 +88,18 @@ Result<wire::TableRecord> Catalog::ChangeTable(const std::string& id,
   }
 }
 
+Result<wire::TableRecord> Catalog::UndeleteTable(int32_t tables_version, const std::string& id) {
+  int32_t version = 0;
+  TUSK_ASSIGN(wire::TableRecord record, ReadRecord<wire::TableRecord>(client_, server_, Below(kTablesPath, id), &version));
+  if (record.is_deleted()) return NotFound("table " + record.name() + " has just been deleted for good");
+  record.clear_dropped_us();
+  // HBase's clients disable a table in order to delete it.
+  record.clear_is_disabled();
+  TUSK_TRY(
+      Transaction(server_).RaiseVersion(kTablesPath, tables_version).Set(Below(kTablesPath, id), record, version).Run(client_));
+  return record;
+}
+
 Status Catalog::RemoveTable(const std::string& id) { return Transaction(server_).Delete(Below(kTablesPath, id)).Run(client_); }
 
 Result<wire::TabletRecord> Catalog::ReadTablet(const std::string& id) {

@@ -40,6 +40,8 @@ class Catalog {
   // Reads the table's record, and replaces it with what `change` returns.
   Result<wire::TableRecord> ChangeTable(const std::string& id,
                                         const std::function<Result<wire::TableRecord>(wire::TableRecord)>& change);
+  // Gives a dropped table its name again. Like CreateTable, it fails if another table has got a name since `tables_version`.
+  Result<wire::TableRecord> UndeleteTable(int32_t tables_version, const std::string& id);
   Status RemoveTable(const std::string& id);
 
   Result<wire::TabletRecord> ReadTablet(const std::string& id);

@@ -27,7 +27,7 @@ Status CatalogView::UpdateTable(const std::string& id, const std::optional<coord
   if (!node) return OkStatus();
   wire::TableRecord record;
   TUSK_TRY(ParseRecord(kTablesPath + "/" + id, node->data, &record));
-  if (!record.is_deleted()) table_ids_[record.name()] = id;
+  if (!record.is_deleted() && record.dropped_us() == 0) table_ids_[record.name()] = id;
   tables_[id] = std::make_shared<const Table>(id, std::move(record));
   return OkStatus();
 }

@@ -71,6 +71,9 @@ class Client {
   Status DropPrefix(const std::string& table, const std::string& prefix) const;
   Status Truncate(const std::string& table) const;
   Status DeleteTable(const std::string& table) const;
+  // These bring back the last deleted table of that name, or delete it for good.
+  Status UndeleteTable(const std::string& table) const;
+  Status PurgeTable(const std::string& table) const;
 
   // A table's owner and permissions (docs/tablets/clients.md). kAborted: the policy has changed since its etag was read.
   Result<google::iam::v1::Policy> GetIamPolicy(const std::string& table) const;

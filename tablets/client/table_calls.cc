@@ -84,6 +84,18 @@ Status Client::DeleteTable(const std::string& table) const {
   return CallAdmin(*this, Retry::kNever, &AdminStub::DeleteTable, request).status();
 }
 
+Status Client::UndeleteTable(const std::string& table) const {
+  admin::DeleteTableRequest request;
+  request.set_name(FullTableName(table));
+  return CallAdmin(*this, Retry::kNever, &AdminStub::UndeleteTable, request).status();
+}
+
+Status Client::PurgeTable(const std::string& table) const {
+  admin::DeleteTableRequest request;
+  request.set_name(FullTableName(table));
+  return CallAdmin(*this, Retry::kNever, &AdminStub::PurgeTable, request).status();
+}
+
 Result<google::iam::v1::Policy> Client::GetIamPolicy(const std::string& table) const {
   google::iam::v1::GetIamPolicyRequest request;
   request.set_resource(FullTableName(table));

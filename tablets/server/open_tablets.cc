@@ -9,7 +9,7 @@ Status OpenTablets::Execute(const wire::TabletRequest& request, wire::TabletRepl
   const auto lease_ended = [] { return Status(Code::kNotLeader, "the tablet's server cannot reach the coordination service"); };
   TUSK_ASSIGN(const OpenTablet open, Find(request.tablet()));
   const std::shared_ptr<const Table> table = context_.follower.view()->TableById(open.table);
-  if (table == nullptr) return NotFound("the table has just been deleted");
+  if (table == nullptr || table->record().dropped_us() != 0) return NotFound("the table has just been deleted");
   if (!HasLease()) return lease_ended();
   if (!request.has_measure() && !request.has_await_writes()) TUSK_TRY(table->CheckEnabled());
   TUSK_TRY(CheckQuota(table->record().owner(), request));

@@ -30,7 +30,7 @@ size_t CountUnassignedOf(const CatalogView& view, const std::string& table) {
 void AddTables(JsonWriter& json, const CatalogView& view, const Caller& reader) {
   std::map<std::string, std::shared_ptr<const Table>> by_name;
   for (const auto& [id, table] : view.tables()) {
-    if (MayRead(reader, view.TableById(id))) by_name[table->name()] = table;
+    if (MayRead(reader, view.TableById(id)) && table->record().dropped_us() == 0) by_name[table->name()] = table;
   }
   json.Array("tables", by_name, [&](const auto& named) {
     const Table& table = *named.second;

@@ -24,6 +24,31 @@ Result<std::vector<KeyRange>> InitialTablets(std::vector<std::string> splits) {
   return tablets;
 }
 
+// The last one was dropped last.
+Result<std::vector<std::shared_ptr<const Table>>> DroppedTables(const CatalogView& view, const Caller& caller,
+                                                                const std::string& name) {
+  std::vector<std::shared_ptr<const Table>> tables;
+  for (const auto& [id, table] : view.tables()) {
+    const wire::TableRecord& record = table->record();
+    if (record.name() == name && record.dropped_us() != 0 && !record.is_deleted() &&
+        HasPermission(caller, record, Permission::kAdmin))
+      tables.push_back(table);
+  }
+  if (tables.empty())
+    return NotFound("there is no dropped table " + name + " that you may administer; undo.keep says how long they stay");
+  std::ranges::sort(tables, {}, [](const auto& table) { return table->record().dropped_us(); });
+  return tables;
+}
+
+Status DeleteForGood(Catalog& catalog, const Table& dropped) {
+  const auto deleted = catalog.ChangeTable(dropped.id(), [&dropped](wire::TableRecord record) -> Result<wire::TableRecord> {
+    // It may have been undeleted since.
+    record.set_is_deleted(record.dropped_us() == dropped.record().dropped_us());
+    return record;
+  });
+  return deleted.status().code() == Code::kNotFound ? OkStatus() : deleted.status();
+}
+
 }  // namespace
 
 Result<wire::TableRecord> TableAdmin::Create(const std::string& name, const admin::Table& definition,
@@ -82,12 +107,42 @@ Result<wire::TableRecord> TableAdmin::Update(const Table& table, const admin::Ta
 }
 
 Status TableAdmin::Delete(const Table& table) {
-  TUSK_TRY(context_.catalog.ChangeTable(table.id(), [](wire::TableRecord record) -> Result<wire::TableRecord> {
+  TUSK_TRY(context_.catalog.ChangeTable(table.id(), [this](wire::TableRecord record) -> Result<wire::TableRecord> {
     if (Status deletable = CheckDeletable(record); !deletable.ok()) return deletable;
-    record.set_is_deleted(true);
+    record.set_is_deleted(keep_dropped_.count() == 0);
+    record.set_dropped_us(WallMicros(context_.resources.clock));
     return record;
   }));
   return TellAllServers();
+}
+
+Result<wire::TableRecord> TableAdmin::Undelete(const Caller& caller, const std::string& name) {
+  for (;;) {
+    TUSK_ASSIGN(const int32_t version, context_.catalog.TablesVersion());
+    TUSK_ASSIGN(const auto view, context_.follower.Refresh());
+    if (view->TableByName(name) != nullptr)
+      return AlreadyExists("cannot bring back " + name + ", because another table has that name");
+    TUSK_ASSIGN(const auto dropped, DroppedTables(*view, caller, name));
+    Result<wire::TableRecord> record = context_.catalog.UndeleteTable(version, dropped.back()->id());
+    if (record.ok()) TUSK_TRY(TellAllServers());
+    if (record.status().code() != Code::kAborted) return record;
+  }
+}
+
+Status TableAdmin::Purge(const Caller& caller, const std::string& name) {
+  TUSK_ASSIGN(const auto view, context_.follower.Refresh());
+  TUSK_ASSIGN(const auto dropped, DroppedTables(*view, caller, name));
+  return DeleteForGood(context_.catalog, *dropped.back());
+}
+
+Status TableAdmin::PurgeExpired() {
+  const int64_t kept_since_us = WallMicros(context_.resources.clock) - keep_dropped_.count();
+  const std::shared_ptr<const CatalogView> view = context_.follower.view();
+  for (const auto& [id, table] : view->tables()) {
+    const int64_t dropped_us = table->record().dropped_us();
+    if (dropped_us != 0 && dropped_us < kept_since_us) TUSK_TRY(DeleteForGood(context_.catalog, *table));
+  }
+  return OkStatus();
 }
 
 Result<std::vector<TabletLocation>> TableAdmin::Locate(const Table& table) {
@@ -111,7 +166,7 @@ Result<std::vector<std::shared_ptr<const Table>>> TableAdmin::List() {
   TUSK_ASSIGN(const auto view, context_.follower.Refresh());
   std::vector<std::shared_ptr<const Table>> tables;
   for (const auto& [id, table] : view->tables()) {
-    if (!table->record().is_deleted()) tables.push_back(table);
+    if (!table->record().is_deleted() && table->record().dropped_us() == 0) tables.push_back(table);
   }
   std::ranges::sort(tables, {}, &Table::name);
   return tables;

@@ -22,7 +22,8 @@ struct TabletLocation {
 
 class TableAdmin {
  public:
-  TableAdmin(const ServerContext& context, Peers& peers) : context_(context), peers_(peers) {}
+  TableAdmin(const ServerContext& context, Peers& peers, std::chrono::microseconds keep_dropped)
+      : context_(context), peers_(peers), keep_dropped_(keep_dropped) {}
 
   // A tablet begins at each of the `splits`. A table without an owner is open only to administrators.
   Result<wire::TableRecord> Create(const std::string& name, const admin::Table& definition, std::vector<std::string> splits,
@@ -34,6 +35,10 @@ class TableAdmin {
   // `change` may be called several times.
   Result<wire::TableRecord> Change(const Table& table, const std::function<Result<wire::TableRecord>(wire::TableRecord)>& change);
   Status Delete(const Table& table);
+  // These mean the last dropped table of that name which the caller may administer.
+  Result<wire::TableRecord> Undelete(const Caller& caller, const std::string& name);
+  Status Purge(const Caller& caller, const std::string& name);
+  Status PurgeExpired();
   // Returns tablets that cover all rows, in their order.
   Result<std::vector<TabletLocation>> Locate(const Table& table);
   // In the order of their names.
@@ -44,6 +49,7 @@ class TableAdmin {
 
   const ServerContext& context_;
   Peers& peers_;
+  const std::chrono::microseconds keep_dropped_;
 };
 
 }  // namespace tusk::tablets

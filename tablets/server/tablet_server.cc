@@ -6,6 +6,7 @@
 
 #include "common/base/try.h"
 #include "coordination/protocol/settings.h"
+#include "dfs/protocol/undo_settings.h"
 #include "tablets/protocol/settings.h"
 #include "tablets/server/collector.h"
 #include "tablets/server/private_storage.h"
@@ -71,7 +72,7 @@ TabletServer::TabletServer(const config::Config& config, std::unique_ptr<coordin
       snapshots_(context_, *client_, open_, peers_),
       peer_service_(context_, open_, snapshots_.participant),
       router_(context_, open_, peers_),
-      admin_(context_, peers_) {
+      admin_(context_, peers_, config.Has(dfs::kUndoKeep) ? config.Get(dfs::kUndoKeep) : milliseconds(0)) {
   record_.set_address(config.Get(kTabletAddress));
 }
 
@@ -95,8 +96,10 @@ Status TabletServer::Start() {
   working_threads_.emplace_back([this](const std::stop_token& stop) { OpenTabletsUntil(stop); });
   working_threads_.push_back(Repeat("watch the next server", milliseconds(50), [this] { return peers_.WatchNextServer(); }));
   working_threads_.push_back(Repeat("maintain the tablets", milliseconds(100), [this] { return Maintain(); }));
-  working_threads_.push_back(
-      Repeat("delete unneeded files", collect_interval_, [this] { return CollectGarbage(context_, snapshots_.leases); }));
+  working_threads_.push_back(Repeat("delete unneeded files", collect_interval_, [this] {
+    TUSK_TRY(admin_.PurgeExpired());
+    return CollectGarbage(context_, snapshots_.leases);
+  }));
   working_threads_.push_back(Repeat("apply the quotas", milliseconds(4000), [this] { return open_.ApplyQuotas(); }));
   LOG(INFO) << "tablet server " << context_.id() << " serves at " << record_.address();
   return OkStatus();

@@ -74,6 +74,8 @@ class TabletShell {
     if (verb == "create") return Create();
     if (verb == "describe") return Describe();
     if (verb == "drop") return client_.DeleteTable(flags_.table);
+    if (verb == "undrop") return client_.UndeleteTable(flags_.table);
+    if (verb == "purge") return client_.PurgeTable(flags_.table);
     if (verb == "truncate") return client_.Truncate(flags_.table);
     if (verb == "grant" || verb == "revoke") return ChangePolicy();
     if (verb == "user_permission") return PrintPolicy();

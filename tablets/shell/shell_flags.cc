@@ -38,7 +38,9 @@ void AddShellVerbs(CLI::App& app, ShellFlags* flags) {
   create.add_option("--ttl", flags->ttl_seconds, "Seconds after which a cell expires")->check(CLI::Range(int64_t{1}, INT64_MAX));
   create.add_option("--split", flags->splits, "A row at which a tablet begins; may be repeated")->allow_extra_args(false);
   verb("describe", "The column families and their garbage collection rules", "users");
-  verb("drop", "Deletes a table for good", "users");
+  verb("drop", "Deletes a table; it can be brought back for as long as undo.keep says", "users");
+  verb("undrop", "Brings back the last dropped table of this name", "users");
+  verb("purge", "Deletes the last dropped table of this name for good, which frees its space", "users");
   verb("truncate", "Deletes all rows for good", "users");
 
   const auto user_verb = [&](const char* name, const char* help, const char* example) -> CLI::App& {
