@@ -23,6 +23,8 @@ struct IngestMetrics {
                          {0.1, 0.3, 1, 3, 6, 10, 30, 100, 300, 1000});
   observe::Counter& failed_flushes =
       registry.Counter("tusk_ingest_failed_moves_total", "Attempts to move rows into Parquet that have failed.");
+  observe::Gauge& failing_tables =
+      registry.Gauge("tusk_ingest_failing_tables", "Tables whose last move into Parquet has failed.");
   observe::Gauge& backlog_bytes =
       registry.Gauge("tusk_ingest_backlog_bytes", "Bytes in row logs that wait to be moved into Parquet.");
 

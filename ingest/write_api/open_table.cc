@@ -37,6 +37,7 @@ OpenTable::OpenTable(LogWriter::Options options, const Dependencies& dependencie
 OpenTable::~OpenTable() {
   Stop();
   Wait();
+  if (!facts_.problem.empty()) dependencies_.metrics.failing_tables.Decrement();
   dependencies_.metrics.backlog_bytes.Decrement(static_cast<double>(facts_.backlog_bytes));
 }
 
@@ -199,7 +200,9 @@ void OpenTable::FlushToParquet(const FlushPlan& plan, uint64_t bytes, TimePoint 
   }
   paced.reset();
   const std::lock_guard lock(mutex_);
+  if (!facts_.problem.empty()) dependencies_.metrics.failing_tables.Decrement();
   facts_.problem = moved.ok() ? "" : RefusalOf(moved).message;
+  if (!facts_.problem.empty()) dependencies_.metrics.failing_tables.Increment();
   if (moved.ok()) {
     flushed_bytes_ = bytes;
   } else {

@@ -9,8 +9,8 @@ groups:
           summary: The ingest server at {{ $labels.instance }} does not answer.
           action: Start it again; the end of its log says why it ended. What it has acknowledged is safe
       - alert: IngestMovesFail  # one that fails is tried again after seconds
-        expr: increase(tusk_ingest_failed_moves_total[5m]) > 0
-        for: 10m
+        expr: tusk_ingest_failing_tables > 0
+        for: 30s
         labels: {severity: warning, area: ingest}
         annotations:
           summary: The ingest server at {{ $labels.instance }} cannot move rows into Parquet.

@@ -27,7 +27,7 @@ groups:
           action: tusk job list --all, then tusk job diagnose ID; http://{{ $labels.instance }}/ has the same for the eye
       - alert: NoTaskRuns
         expr: tusk_jobtracker_unfinished_tasks > 0 and tusk_jobtracker_running_attempts == 0 unless on (instance) tusk_master_active == 0
-        for: 2m
+        for: 30s
         labels: {severity: page, area: jobs}
         annotations:
           summary: '{{ $value }} tasks wait, and none runs.'

@@ -10,7 +10,7 @@ groups:
           action: tusk stream why-stuck {{ $labels.stream }}
       - alert: StreamNotRunning
         expr: max(tusk_jobtracker_running_streams unless on (instance) tusk_master_active == 0) > (count(up{job="stream"} == 1) or vector(0))
-        for: 1m
+        for: 30s
         labels: {severity: page, area: streams}
         annotations:
           summary: Of {{ $value }} streams some have no driver that answers.
@@ -33,7 +33,7 @@ groups:
           action: tusk stream restart {{ $labels.stream }} --parallelism N, with more tasks than now
       - alert: StreamOutputRefuses
         expr: tusk_stream_waiting_outputs > 0
-        for: 1m
+        for: 30s
         labels: {severity: page, area: streams}
         annotations:
           summary: '{{ $value }} outputs of the stream {{ $labels.stream }} do not take what they are given.'

@@ -4,10 +4,10 @@ groups:
     rules:
       - alert: SubscriptionFails
         expr: max(tusk_sql_failing_subscriptions) > 0
-        for: 2m
+        for: 30s
         labels: {severity: warning, area: sql}
         annotations:
-          summary: '{{ $value }} subscriptions have applied no changes for two minutes, because they fail or do not run.'
+          summary: '{{ $value }} subscriptions have applied no changes for half a minute, because they fail or do not run.'
           action: tusk doctor names them and the cause
       - alert: SubscriptionTableStopped
         expr: max(tusk_sql_subscription_stopped_tables) > 0

@@ -24,7 +24,7 @@ groups:
           action: http://{{ $labels.instance }}/readyz says which. If the DFS is full, free space; the server then goes on by itself
       - alert: TabletsUnavailable
         expr: tusk_tablets_failing + tusk_tablets_unassigned > 0
-        for: 1m
+        for: 30s
         labels: {severity: page, area: tablets}
         annotations:
           summary: The tablet server at {{ $labels.instance }} knows of {{ $value }} tablets that nobody serves.

@@ -132,8 +132,8 @@ tests:
 
   - interval: 1m  # ingest: a move that fails once, a backlog that is high or jumps, rows sent again and old dead letters are no news
     input_series:
-      - {series: 'tusk_ingest_failed_moves_total{instance="bad"}', values: '0x60 0+12x30'}
-      - {series: 'tusk_ingest_failed_moves_total{instance="good"}', values: '0x77 3x13'}
+      - {series: 'tusk_ingest_failing_tables{instance="bad"}', values: '0x79 1x10'}
+      - {series: 'tusk_ingest_failing_tables{instance="good"}', values: '0x80 1 0x9'}
       - {series: 'tusk_ingest_backlog_bytes{instance="bad"}', values: '0x60 0+20000000x30'}
       - {series: 'tusk_ingest_backlog_bytes{instance="good"}', values: '500000000x70 900000000x20'}
       - {series: 'tusk_ingest_append_seconds_count{instance="bad"}', values: '0+1000x90'}
