@@ -28,7 +28,7 @@ constexpr int kQuietConflicts = 3;
 constexpr int kFailuresBeforeRecomputing = 2;
 constexpr std::chrono::seconds kTimeToProveHealth{3};
 constexpr int64_t kBatchesPerCompaction = 8;
-constexpr std::chrono::minutes kDeleteUnusedEvery{5};
+constexpr std::chrono::minutes kDeleteUnusedEvery{1};
 
 // The query runs with the owner's privileges, so nobody else may be able to put another one into the log.
 Status CheckOnlyOwnerWrites(dfs::FileSystem& files, const FoundView& view) {

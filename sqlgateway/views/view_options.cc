@@ -82,6 +82,8 @@ void PutViewOptions(const ViewOptions& options, tables::Metadata* metadata) {
   metadata->configuration[kContinuousProperty] = boost::json::serialize(json);
 }
 
+bool EraseViewOptions(tables::Metadata* metadata) { return metadata->configuration.erase(kContinuousProperty) > 0; }
+
 void SetStreamingProperties(const std::string& retention, tables::Metadata* metadata) {
   metadata->configuration["delta.enableDeletionVectors"] = "true";
   metadata->configuration["delta.checkpointInterval"] = "200";

@@ -32,6 +32,8 @@ Result<std::optional<ViewOptions>> ParseViewOptions(const dialect::Options& opti
 
 Result<std::optional<ViewOptions>> ViewOptionsOf(const tables::Metadata& metadata);
 void PutViewOptions(const ViewOptions& options, tables::Metadata* metadata);
+// Returns whether it had any.
+bool EraseViewOptions(tables::Metadata* metadata);
 
 // Sets the properties that suit a table with several commits a second. Removed files and old versions are kept for `retention`.
 void SetStreamingProperties(const std::string& retention, tables::Metadata* metadata);

@@ -8,6 +8,7 @@
 #include "common/base/clock.h"
 #include "common/base/try.h"
 #include "ingest/databases/capture/maintenance.h"
+#include "sqlgateway/storage/tables/checkpoint.h"
 
 namespace tusk::databases::capture {
 namespace {
@@ -30,6 +31,18 @@ TableStatus& StatusOfTable(const SubscriptionOptions& options, const TableName& 
 
 void WarnOfMaintenance(const std::string& directory, const Status& status) {
   if (!status.ok()) LOG(WARNING) << "cannot compact or vacuum for " << directory << ": " << sql::ToPlainStatus(status).message();
+}
+
+// Returns how long all of the tables keep their old versions, up to an hour.
+std::chrono::milliseconds ShortestRetention(sql::catalog::Catalog& catalog, const std::set<std::string>& folders) {
+  int64_t shortest_ms = 3'600'000;
+  for (const std::string& folder : folders) {
+    const auto table = catalog.Snapshot(folder);
+    if (table.ok())
+      shortest_ms = std::min(shortest_ms,
+                             sql::tables::IntervalSetting((*table)->metadata, "delta.deletedFileRetentionDuration", shortest_ms));
+  }
+  return std::chrono::milliseconds(shortest_ms);
 }
 
 }  // namespace
@@ -203,9 +216,11 @@ Status Follower::Commit(Workspace& workspace, const Batch& batch) {
 
 void Follower::VacuumIfDue() {
   if (SteadyClock::now() < next_vacuum_ || (vacuum_.valid() && vacuum_.wait_for(kNoWait) != std::future_status::ready)) return;
-  next_vacuum_ = SteadyClock::now() + kVacuumInterval;
   sql::catalog::Catalog& catalog = with_.warehouse.catalog();
-  WarnOfMaintenance(with_.directory, DeleteUnusedStates(catalog.files(), with_.directory));
+  const std::chrono::milliseconds retention = ShortestRetention(catalog, changed_since_vacuum_);
+  next_vacuum_ = SteadyClock::now() + std::clamp<std::chrono::milliseconds>(retention, kVacuumInterval / 10, kVacuumInterval);
+  WarnOfMaintenance(with_.directory,
+                    DeleteUnusedStates(catalog.files(), with_.directory, Clock::System().WallMillis() - retention.count()));
   if (changed_since_vacuum_.empty()) return;
   vacuum_ = std::async(std::launch::async, [files = catalog.shared_files(), path = catalog.warehouse(),
                                             directory = with_.directory, folders = std::exchange(changed_since_vacuum_, {})] {

@@ -4,7 +4,6 @@
 #include <exception>
 
 #include <algorithm>
-#include "common/base/clock.h"
 #include "common/base/try.h"
 #include "dfs/protocol/path.h"
 
@@ -113,17 +112,15 @@ Result<std::vector<dfs::RenameStep>> StageState(dfs::FileSystem& files, const st
   return std::vector<dfs::RenameStep>{fence, {unused + "-new", state + std::to_string(next.batches)}};
 }
 
-Status DeleteUnusedStates(dfs::FileSystem& files, const std::string& directory) {
+Status DeleteUnusedStates(dfs::FileSystem& files, const std::string& directory, std::optional<int64_t> kept_since_ms) {
   TUSK_ASSIGN(const std::vector<dfs::FileStatus> entries, files.List(directory));
-  // Like the tables' versions, a state stays for an hour after it was replaced, because a backup of the NameNode may name it.
-  const int64_t kept_since_ms = Clock::System().WallMillis() - 3'600'000;
   int64_t first_kept_ms = 0;
   for (const dfs::FileStatus& entry : entries) {
     const bool is_state = entry.path.ends_with("-old") || dfs::PathName(entry.path).starts_with(kStatePrefix);
     if (is_state && entry.modified_ms < kept_since_ms) first_kept_ms = std::max(first_kept_ms, entry.modified_ms);
   }
   for (const dfs::FileStatus& entry : entries) {
-    const bool is_kept = entry.path.ends_with("-old") && entry.modified_ms >= first_kept_ms;
+    const bool is_kept = kept_since_ms && entry.path.ends_with("-old") && entry.modified_ms >= first_kept_ms;
     if (dfs::PathName(entry.path).starts_with(kUnusedPrefix) && !is_kept)
       TUSK_TRY(files.Delete(entry.path, false, dfs::Trash::kSkip).status());
   }

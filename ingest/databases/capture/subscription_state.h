@@ -11,6 +11,7 @@
 #include <string>
 #include <vector>
 
+#include <optional>
 #include "dfs/client/file_system.h"
 #include "ingest/databases/capture/change_source.h"
 
@@ -51,6 +52,7 @@ Result<SubscriptionState> LoadState(dfs::FileSystem& files, const std::string& d
 Result<std::vector<dfs::RenameStep>> StageState(dfs::FileSystem& files, const std::string& directory,
                                                 const SubscriptionState& next, const std::string& id);
 // Deletes what commits leave behind. Another job that loses its staged state fails to commit, and does no harm.
-Status DeleteUnusedStates(dfs::FileSystem& files, const std::string& directory);
+// The states that have been current since `kept_since_ms` stay, because a backup of the NameNode may name one.
+Status DeleteUnusedStates(dfs::FileSystem& files, const std::string& directory, std::optional<int64_t> kept_since_ms = {});
 
 }  // namespace tusk::databases::capture

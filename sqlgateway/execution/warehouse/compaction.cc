@@ -5,6 +5,7 @@
 #include <map>
 
 #include "common/base/try.h"
+#include "common/text/ascii.h"
 #include "sqlgateway/execution/warehouse/data_files.h"
 #include "sqlgateway/storage/tables/compact.h"
 
@@ -62,9 +63,15 @@ Result<std::vector<std::string>> CompactAddedFiles(Context& context) {
   return replaced;
 }
 
+bool HasAutovacuum(const tables::Metadata& metadata) {
+  const auto option = metadata.configuration.find(std::string(kAutovacuumProperty));
+  if (option == metadata.configuration.end()) return true;
+  const std::string value = text::ToLower(option->second);
+  return value == "on" || value == "1" || value.starts_with('t') || value.starts_with('y');
+}
+
 std::vector<std::vector<tables::DataFile>> CompactionCandidates(const tables::Snapshot& table) {
-  const auto is_on = table.metadata.configuration.find(std::string(kAutovacuumProperty));
-  if (is_on != table.metadata.configuration.end() && (is_on->second == "false" || is_on->second == "off")) return {};
+  if (!HasAutovacuum(table.metadata)) return {};
   std::map<std::string, const tables::DataFile*> by_path;
   for (const tables::DataFile& file : table.files) by_path[file.path] = &file;
   std::vector<std::vector<tables::DataFile>> groups;

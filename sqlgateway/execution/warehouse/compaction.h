@@ -16,6 +16,7 @@ Status CompactFiles(Context& context, const Target& target, const std::vector<ta
 // Returns the replaced paths. They may be deleted only after the commit, because another worker may have to repeat it.
 Result<std::vector<std::string>> CompactAddedFiles(Context& context);
 
+bool HasAutovacuum(const tables::Metadata& metadata);
 // Returns the groups of files that are worth compacting, or none if the table has autovacuum_enabled = false.
 // Each group has many files, so that compaction adds few commits.
 std::vector<std::vector<tables::DataFile>> CompactionCandidates(const tables::Snapshot& table);

@@ -84,8 +84,8 @@ struct NameChange {
   enum class Kind : uint8_t { kDrop, kRename, kDefine, kCreateSchema, kDropSchema };
   Kind kind = Kind::kDrop;
   std::string schema, name;
-  std::string new_schema{}, new_name{};
-  std::string definition{};  // JSON
+  std::string new_schema{}, new_name{};  // of a kDefine: the renamed relation, if following it is the only change
+  std::string definition{};              // JSON
   bool replace = false;
   // If this is not 0, the commit fails with 40001 unless what is replaced, renamed or dropped still has this oid.
   uint32_t replaced_oid = 0;

@@ -2,6 +2,7 @@
 // table at a time, with the privileges of the table's owner.
 //
 // It gives way: to sessions that begin a transaction, whose changes to the same files would collide with it, and to whoever commits first.
+// At intervals it also surveys all tables, and then vacuums those that need it. That work does not give way to sessions.
 // Thread: the gateway's loop. Owner: Gateway, beyond its workers.
 #pragma once
 
@@ -18,7 +19,10 @@ class Compactor final : public WorkerClient {
   Compactor(Workers& workers, std::function<uint64_t()> next_attachment)
       : workers_(workers), next_attachment_(std::move(next_attachment)) {}
 
-  void Note(CompactionCandidate table) { tables_.insert(std::move(table)); }
+  void Note(CompactionCandidate table) { (IsSurveying() ? due_ : tables_).insert(std::move(table)); }
+  void Survey(std::string superuser) {
+    if (due_.empty()) due_.insert({"", "", std::move(superuser)});
+  }
   // Once a second; `idle`: no session has a statement or a transaction.
   void Check(bool idle);
   void Yield();
@@ -37,9 +41,14 @@ class Compactor final : public WorkerClient {
   void OnWorkerEnd() override { worker_ = nullptr; }
 
  private:
+  bool IsSurveying() const { return worker_ != nullptr && now_.name.empty(); }
+
   Workers& workers_;
   const std::function<uint64_t()> next_attachment_;
   std::set<CompactionCandidate> tables_;
+  // One without a name stands for the survey.
+  std::set<CompactionCandidate> due_;
+  bool is_due_ = false;
   CompactionCandidate now_;
   std::shared_ptr<Worker> worker_;  // null: none is at work
 };

@@ -29,6 +29,7 @@
 #include "sqlgateway/server/gateway/workers.h"
 #include "sqlgateway/storage/remote/subscription.h"
 #include "sqlgateway/storage/subscriptions/monitor.h"
+#include "sqlgateway/values/protocol/autovacuum_settings.h"
 #include "sqlgateway/values/protocol/settings.h"
 #include "sqlgateway/values/protocol/worker_link.h"
 #include "sqlgateway/views/view_discovery.h"
@@ -315,6 +316,9 @@ void Gateway::Impl::EndRevokedSessions() {
 }
 
 Task<void> Gateway::Impl::CheckForever() {
+  const auto survey_interval =
+      config.Get(kAutovacuum) && config.Has(kAutovacuumInterval) ? config.Get(kAutovacuumInterval) : config::Millis(0);
+  TimePoint surveyed = Clock::System().Now();
   for (;;) {
     const Status slept = co_await SleepFor(seconds(1));
     if (!slept.ok()) co_return;
@@ -332,6 +336,10 @@ Task<void> Gateway::Impl::CheckForever() {
         std::ranges::find_if(busy, [&](const auto& session) { return session->IsStalledSince(now - unread_timeout); });
     if (stalled != busy.end() && workers.waiting() > 0) (*stalled)->GiveUpWorker();
     workers.Check();
+    if (survey_interval.count() > 0 && now - surveyed >= survey_interval) {
+      surveyed = now;
+      compactor.Survey(dependencies->superuser);
+    }
     compactor.Check(std::ranges::none_of(Activities(), IsAtWork));
     gateway_metrics.Set(open_sessions, workers);
   }

@@ -7,6 +7,7 @@
 
 #include "common/base/login_name.h"
 #include "common/base/try.h"
+#include "common/text/delimited.h"
 #include "sqlgateway/tools/shell/interrupt.h"
 
 namespace tusk::sql::shell {
@@ -45,11 +46,18 @@ std::string Reason(const std::string& message) {
 
 Parameters ParametersOf(const Target& target) {
   Parameters parameters = {{"fallback_application_name", "tusk sql"}, {"client_encoding", "UTF8"}};
-  const size_t colon = target.address.rfind(':');
+  std::string hosts, ports;
+  for (const std::string_view address : text::SplitNonEmpty(target.address, ", ")) {
+    const size_t colon = address.rfind(':');
+    hosts += "," + std::string(address.substr(0, colon));
+    ports += "," + std::string(colon == std::string_view::npos ? "" : address.substr(colon + 1));
+  }
+  // libpq wants a port for each host, or one for all.
+  if (!target.host.empty() || IsSet("PGHOST") || IsSet("PGHOSTADDR")) ports = ports.substr(0, ports.find(',', 1));
   // A service of pg_service.conf names its server itself; libpq would prefer ours.
-  if (colon != std::string::npos && !IsSet("PGSERVICE")) {
-    if (!IsSet("PGHOST") && !IsSet("PGHOSTADDR")) parameters.emplace_back("host", target.address.substr(0, colon));
-    if (!IsSet("PGPORT")) parameters.emplace_back("port", target.address.substr(colon + 1));
+  if (!hosts.empty() && !IsSet("PGSERVICE")) {
+    if (!IsSet("PGHOST") && !IsSet("PGHOSTADDR")) parameters.emplace_back("host", hosts.substr(1));
+    if (!IsSet("PGPORT")) parameters.emplace_back("port", ports.substr(1));
   }
   if (!IsSet("PGUSER") && !IsSet("PGSERVICE")) parameters.emplace_back("user", LoginName());
   if (!IsSet("PGCONNECT_TIMEOUT")) parameters.emplace_back("connect_timeout", "10");

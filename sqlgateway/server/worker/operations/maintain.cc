@@ -3,10 +3,10 @@
 #include "common/base/clock.h"
 #include "common/base/try.h"
 #include "dfs/protocol/path.h"
-#include "sqlgateway/execution/warehouse/compaction.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
 #include "sqlgateway/execution/warehouse/unflushed_rows.h"
 #include "sqlgateway/server/worker/authorize.h"
+#include "sqlgateway/server/worker/operations/autovacuum.h"
 #include "sqlgateway/server/worker/operations/operations.h"
 #include "sqlgateway/server/worker/operations/optimize.h"
 #include "sqlgateway/server/worker/operations/undo.h"
@@ -18,13 +18,6 @@ namespace tusk::sql::worker {
 namespace {
 
 constexpr int64_t kWeekMillis = int64_t{7} * 24 * 3600 * 1000;
-
-Status CompactGroupsOfSmallFiles(Work& work, const dialect::Name& name) {
-  TUSK_ASSIGN(const warehouse::Target target, warehouse::OpenTarget(work, name));
-  for (const auto& files : warehouse::CompactionCandidates(*target.snapshot))
-    TUSK_TRY(warehouse::CompactFiles(work, target, files, "OPTIMIZE"));
-  return OkStatus();
-}
 
 // Deleting comes before compaction, because it needs no space and may free some.
 Status VacuumTable(Work& work, const dialect::Name& name) {
@@ -102,6 +95,10 @@ Result<Outcome> Run(Work& work, const dialect::Maintain& maintain) {
     return Refuse(sqlstate::kActiveTransaction,
                   std::string(optimize ? "OPTIMIZE" : "VACUUM") + " cannot run inside a transaction block");
   if (optimize) return RunOptimize(work, *optimize);
+  if (IsAutoCompaction(maintain)) {
+    TUSK_TRY(RunAutovacuum(work, maintain));
+    return Outcome{"VACUUM"};
+  }
   std::vector<dialect::Name> names = maintain.tables;
   if (names.empty()) {
     for (const catalog::Relation& relation : work.names.All()) {
@@ -110,7 +107,7 @@ Result<Outcome> Run(Work& work, const dialect::Maintain& maintain) {
   }
   TUSK_TRY(KeepOwnTables(work, &names));
   for (const dialect::Name& name : names) {
-    const Status done = IsAutoCompaction(maintain) ? CompactGroupsOfSmallFiles(work, name) : VacuumTable(work, name);
+    const Status done = VacuumTable(work, name);
     if (done.ok()) continue;
     // Without a list of tables, VACUUM skips directories that are no tables and tables that it cannot clean.
     if (IsReadFailure(done)) return done;

@@ -7,15 +7,20 @@
 #include "common/base/try.h"
 #include "common/text/ascii.h"
 #include "common/text/sql_template.h"
+#include "dfs/protocol/path.h"
 #include "sqlgateway/execution/warehouse/data_files.h"
 #include "sqlgateway/execution/warehouse/dropped_objects.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
+#include "sqlgateway/execution/warehouse/sequences.h"
 #include "sqlgateway/execution/warehouse/table_properties.h"
+#include "sqlgateway/server/worker/operations/foreign_keys.h"
 #include "sqlgateway/server/worker/settings.h"
 #include "sqlgateway/storage/tables/schema_text.h"
 
 namespace tusk::sql::worker {
 namespace {
+
+int64_t NumberIn(const engine::Cell& cell) { return std::strtoll(cell.value_or("0").c_str(), nullptr, 10); }
 
 Result<tables::SnapshotPtr> VersionToRestore(Work& work, const std::string& folder, const dialect::Undo& undo) {
   if (undo.kind == dialect::Undo::Kind::kRestoreVersion) {
@@ -24,11 +29,13 @@ Result<tables::SnapshotPtr> VersionToRestore(Work& work, const std::string& fold
     return tables::AtVersion(work.catalog.files(), folder, work.catalog.format(),
                              std::strtoll(undo.argument.c_str(), nullptr, 10));
   }
-  TUSK_ASSIGN(const auto rows,
-              warehouse::ReadAllRows(work, FormatSql("SELECT epoch_ms(tusk_input({}, {}))", SqlString(undo.argument),
-                                                     SqlString(types::TypeText({types::oid::kTimestampTz})))));
-  return tables::AtTime(work.catalog.files(), folder, work.catalog.format(),
-                        std::strtoll(rows.at(0).at(0).value_or("0").c_str(), nullptr, 10));
+  TUSK_ASSIGN(const auto rows, warehouse::ReadAllRows(work, FormatSql("SELECT epoch_ms(tusk_input({}, {})), epoch_ms(now())",
+                                                                      SqlString(undo.argument),
+                                                                      SqlString(types::TypeText({types::oid::kTimestampTz})))));
+  const int64_t time_ms = NumberIn(rows.at(0).at(0));
+  if (time_ms > NumberIn(rows.at(0).at(1)))
+    return Refuse("22023", undo.argument + " is in the future", "Check the session's time zone.");
+  return tables::AtTime(work.catalog.files(), folder, work.catalog.format(), time_ms);
 }
 
 bool IsSameColumn(const tables::Field& a, const tables::Field& b) {
@@ -47,6 +54,29 @@ std::vector<tables::DataFile> FilesOnlyIn(const tables::Snapshot& of, const tabl
   return files;
 }
 
+// A sequence that has been restarted would give the numbers of the restored rows again.
+Status AdvanceSequence(Work& work, const dialect::Name& name, const std::string& column, const std::string& rows) {
+  TUSK_ASSIGN(const auto sequence, work.names.Find(name));
+  if (!sequence || !sequence->Is(catalog::Definition::Kind::kSequence)) return OkStatus();
+  TUSK_ASSIGN(const catalog::SequenceRules rules, catalog::RulesOf(sequence->definition->options));
+  if (rules.cycles) return OkStatus();
+  const bool ascends = rules.increment > 0;
+  TUSK_ASSIGN(const auto found,
+              warehouse::ReadAllRows(work, FormatSql("SELECT {}(TRY_CAST({} AS BIGINT)) FROM ({})",
+                                                     RawSql(ascends ? "max" : "min"), SqlName(column), RawSql(rows))));
+  const catalog::SequencePosition last{NumberIn(found.at(0).at(0)), true};
+  if (!found.at(0).at(0) || last.value < rules.lowest || last.value > rules.highest) return OkStatus();
+  const std::string& folder = sequence->definition->location;
+  for (;;) {
+    TUSK_ASSIGN(const catalog::SequencePosition position, warehouse::PositionOf(work.catalog.files(), folder));
+    if (position == last || (ascends ? position.value > last.value : position.value < last.value)) return OkStatus();
+    const Status moved = work.catalog.files().Rename(dfs::JoinDfsPath(folder, catalog::NameOf(position)),
+                                                     dfs::JoinDfsPath(folder, catalog::NameOf(last)), dfs::Existing::kRefuse);
+    if (moved.ok()) work.Notice("the sequence " + name.name + " goes on after " + std::to_string(last.value));
+    if (moved.code() != Code::kNotFound) return moved;
+  }
+}
+
 // Rows that have been removed are written again, so they meet today's constraints, and a concurrent VACUUM cannot take them away.
 Status RestoreVersion(Work& work, const dialect::Undo& undo) {
   namespace privilege = catalog::privilege;
@@ -55,6 +85,10 @@ Status RestoreVersion(Work& work, const dialect::Undo& undo) {
   const tables::Metadata& metadata = target.snapshot->metadata;
   if (!warehouse::AttachedPartitionsOf(metadata).empty())
     return Refuse(sqlstate::kNotSupported, "cannot restore a table with attached partitions", "Restore each partition.");
+  if (HasReferentialActions(work, target))
+    return Refuse(sqlstate::kNotSupported,
+                  "cannot restore " + undo.name.name + ", because a foreign key with an action refers to it",
+                  "Drop that key first. Afterwards, add and validate it.");
   const auto version = VersionToRestore(work, target.relation.folder, undo);
   if (version.status().code() == Code::kNotFound)
     return Refuse("22023", "cannot restore " + undo.name.name + ": " + version.status().message());
@@ -70,6 +104,10 @@ Status RestoreVersion(Work& work, const dialect::Undo& undo) {
     const std::string rows = FormatSql("SELECT {} FROM {}", RawSql(warehouse::ColumnList(metadata)),
                                        RawSql(warehouse::StoredRowsWithScales(work, before, std::move(lost))));
     TUSK_ASSIGN(written, warehouse::WriteRows(work, target, warehouse::FittedRows(target, rows)));
+    for (const tables::Field& field : metadata.fields) {
+      for (const std::string& sequence : warehouse::OwnedSequencesOf(field))
+        TUSK_TRY(AdvanceSequence(work, {target.relation.schema, sequence}, field.name, rows));
+    }
   }
   std::vector<std::string> removed;
   for (const tables::DataFile& file : FilesOnlyIn(*target.snapshot, *before.snapshot)) removed.push_back(file.path);

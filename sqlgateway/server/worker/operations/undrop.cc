@@ -4,17 +4,24 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/sql_template.h"
 #include "dfs/protocol/path.h"
+#include "sqlgateway/execution/warehouse/analysis.h"
+#include "sqlgateway/execution/warehouse/data_files.h"
 #include "sqlgateway/execution/warehouse/dropped_objects.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
+#include "sqlgateway/execution/warehouse/row_conditions.h"
 #include "sqlgateway/execution/warehouse/table_properties.h"
+#include "sqlgateway/execution/warehouse/user_objects.h"
 #include "sqlgateway/server/worker/authorize.h"
 #include "sqlgateway/server/worker/marked_commit.h"
 #include "sqlgateway/server/worker/operations/dependents.h"
 #include "sqlgateway/server/worker/operations/undo.h"
+#include "sqlgateway/server/worker/system/view_columns.h"
 #include "sqlgateway/server/worker/table_parts.h"
 #include "sqlgateway/storage/rowlog/dead_letters.h"
 #include "sqlgateway/storage/tables/keys.h"
+#include "sqlgateway/views/view_options.h"
 
 namespace tusk::sql::worker {
 namespace {
@@ -24,7 +31,8 @@ constexpr uint64_t kMaxDroppedDefinitionBytes = 64 << 20;
 Status NotInTrash(const std::string& noun, const std::string& name) {
   return Refuse(noun == "schema" ? sqlstate::kUndefinedSchema : sqlstate::kUndefinedTable,
                 "your trash has no " + noun + " \"" + name + "\"",
-                "Only the user who has dropped it can bring it back, for as long as undo.keep or dfs.trash_interval says.");
+                "Only the user who has dropped it can bring it back, for as long as undo.keep or dfs.trash_interval says. What "
+                "was dropped with its schema returns with UNDROP SCHEMA.");
 }
 
 Status CheckNameIsFree(Work& work, const dialect::Name& name) {
@@ -39,6 +47,34 @@ Status CheckNameIsFree(Work& work, const dialect::Name& name) {
 Status CommitMoves(Work& work, std::vector<dfs::RenameStep> moves) {
   TUSK_TRY(CommitWithMarker(work, std::move(moves)));
   return warehouse::InvalidateDependencyIndex(work.names);
+}
+
+// A view's columns are matched with those of its query by position, and a dropped view has not followed changes of its tables.
+Status CheckViewStillFits(Work& work, const catalog::Relation& view) {
+  const catalog::Definition& stored = *view.definition;
+  const ScopedSearchPath path(work, warehouse::PathOfStoredQuery(view, stored.search_path));
+  TUSK_ASSIGN(const std::vector<types::Field> fields, warehouse::ColumnsOfView(work, stored.text));
+  catalog::Definition today;
+  for (const types::Field& field : fields) AddViewColumn(field.name, field.type, &today);
+  const bool has_star = std::ranges::any_of(dialect::ReferencesIn(stored.text), &dialect::Reference::all_columns);
+  const auto fits = [has_star](const catalog::DefinedColumn& then, const catalog::DefinedColumn& now) {
+    return (then.type.empty() || then.type == now.type) && (!has_star || then.name == now.name);
+  };
+  if (std::ranges::equal(stored.columns, today.columns, fits)) return OkStatus();
+  return Refuse(sqlstate::kInvalidTableDefinition, "cannot undrop " + view.name + ", because its query has other columns than it",
+                "Create it again. Its query was: " + stored.text);
+}
+
+// Enum types and domains may have changed while the table was in the trash.
+Status CheckRowsStillFit(Work& work, const warehouse::Target& table) {
+  for (const tables::Field& field : table.snapshot->metadata.fields) {
+    if (!warehouse::UserTypeOf(field) || table.snapshot->files.empty()) continue;
+    TUSK_ASSIGN(const std::string condition, warehouse::UserTypeCondition(work, field));
+    const std::string rows = warehouse::StoredRows(work, table, table.snapshot->files);
+    TUSK_TRY(
+        warehouse::ReadAllRows(work, FormatSql("SELECT count(*) FROM {} WHERE {}", RawSql(rows), RawSql(condition))).status());
+  }
+  return OkStatus();
 }
 
 // Collects an object with all that belongs to it, and checks what they refer to.
@@ -57,7 +93,7 @@ class Undropper {
     warehouse::EditTexts(&definition, [this](const warehouse::StoredText* stored) { texts_.push_back(*stored); });
     switch (definition.kind) {
       case catalog::Definition::Kind::kTable: return AddTable(name, definition.location);
-      case catalog::Definition::Kind::kView: return std::string("view");
+      case catalog::Definition::Kind::kView: AddView(name, std::move(definition)); return std::string("view");
       case catalog::Definition::Kind::kSequence:
         TUSK_TRY(files_.Stat(definition.location).status().WithContext("the position of the sequence " + name.name + " is gone"));
         return std::string("sequence");
@@ -71,14 +107,35 @@ class Undropper {
     for (const warehouse::StoredText& text : texts_) {
       for (const dialect::Reference& reference : warehouse::ReferencesOf(text)) TUSK_TRY(CheckReference(text, reference));
     }
+    for (const catalog::Relation& view : views_) TUSK_TRY(CheckViewStillFits(work_, view));
+    for (const warehouse::Target& table : tables_) TUSK_TRY(CheckRowsStillFit(work_, table));
     return CommitMoves(work_, moves_);
   }
 
  private:
+  catalog::Relation Named(const dialect::Name& name, const std::string& folder = {}) const {
+    return {.schema = name.schema, .name = name.name, .owner = work_.state.user, .folder = folder};
+  }
+
+  void AddView(const dialect::Name& name, catalog::Definition definition) {
+    views_.push_back(Named(name));
+    views_.back().definition = std::make_shared<catalog::Definition>(std::move(definition));
+  }
+
   Result<std::string> AddTable(const dialect::Name& name, const std::string& folder) {
     TUSK_ASSIGN(const tables::SnapshotPtr table, tables::Latest(files_, folder, work_.catalog.format()));
     tables::Metadata metadata = table->metadata;
-    warehouse::EditTexts(&metadata, [this](const warehouse::StoredText* stored) { texts_.push_back(*stored); });
+    if (warehouse::PartitionParentOf(metadata) && tables_.empty())
+      return Refuse(sqlstate::kNotSupported, "cannot undrop " + name.name + ", because a partition returns only with its table",
+                    FromDirectoryHint());
+    tables_.push_back({Named(name, folder), table});
+    warehouse::EditTexts(&metadata, [&](const warehouse::StoredText* stored) {
+      texts_.push_back(*stored);
+      if (stored->role != warehouse::StoredText::Role::kQuery) return;
+      catalog::Definition view{.text = stored->text, .search_path = stored->search_path};
+      for (const tables::Field& field : table->metadata.fields) view.columns.push_back({field.name, ""});
+      AddView(name, std::move(view));
+    });
     TUSK_TRY(MarkIfDependent(work_, name, metadata));
     for (const tables::Field& field : metadata.fields) {
       for (const std::string& sequence : warehouse::OwnedSequencesOf(field)) TUSK_TRY(AddPart({name.schema, sequence}, true));
@@ -107,8 +164,6 @@ class Undropper {
       return OkStatus();
     }
     if (name.schema.empty() || name.schema == "pg_catalog" || name.schema == "information_schema") return OkStatus();
-    if (text.role == Role::kPartitionParent)
-      return Refuse(sqlstate::kNotSupported, "cannot undrop a partition without its table " + name.name, FromDirectoryHint());
     TUSK_ASSIGN(const auto found, work_.names.Find(name));
     if (!found)
       return Refuse(sqlstate::kUndefinedTable,
@@ -129,6 +184,8 @@ class Undropper {
   std::set<dialect::Name> names_;
   std::vector<dfs::RenameStep> moves_;
   std::vector<warehouse::StoredText> texts_;
+  std::vector<catalog::Relation> views_;
+  std::vector<warehouse::Target> tables_;
 };
 
 Status UndropSchema(Work& work, const dialect::Name& name) {
@@ -157,6 +214,7 @@ Status DetachCopy(Work& work, tables::Metadata* metadata) {
     work.Notice("the foreign key " + key.name + " is left out");
     tables::EraseForeignKey(key.name, metadata);
   }
+  if (views::EraseViewOptions(metadata)) work.Notice("the view is no longer continuous, and keeps these rows until a REFRESH");
   if (warehouse::PartitionParentOf(*metadata)) work.Notice("the table is no longer a partition");
   warehouse::SetPartitionParent(std::nullopt, metadata);
   return OkStatus();
@@ -199,6 +257,7 @@ Status RestoreFromDirectory(Work& work, const dialect::Name& name, const std::st
     return Refuse(sqlstate::kNotSupported, path + " is a table with attached partitions, which has no rows of its own",
                   "Restore each partition.");
   tables::Metadata metadata = found->metadata;
+  TUSK_TRY(CheckRowsStillFit(work, {{schema, name.name, 0, file.owner, file.mode, path}, found}));
   TUSK_TRY(DetachCopy(work, &metadata));
   TUSK_TRY(MarkIfDependent(work, {schema, name.name}, metadata));
   if (folder != path) TUSK_TRY(work.catalog.files().Rename(path, folder, dfs::Existing::kRefuse));

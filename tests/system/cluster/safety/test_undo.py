@@ -8,7 +8,7 @@ from waiting import wait_until
 class Undo(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.cluster = cls.enterClassContext(LocalCluster("--secure", "--ingest", "--no-console", nodes=1))
+        cls.cluster = cls.enterClassContext(LocalCluster("--secure", "--ingest", "--tablets", "--no-console", nodes=1))
 
     def sql(self, *statements):
         return self.cluster.sql("ann", *statements).split()
@@ -30,6 +30,22 @@ class Undo(unittest.TestCase):
         self.assertEqual(self.cluster.sql("bob", "SELECT sum(n) FROM t"), "18")
         self.refused("2BP01", "DROP TABLE t")
 
+    def test_what_no_longer_fits_is_refused(self):
+        for kind in "VIEW", "MATERIALIZED VIEW":
+            self.sql("CREATE TABLE pair (a int, b int)", f"CREATE {kind} both_ AS TABLE pair", "DROP TABLE pair CASCADE", "CREATE TABLE pair (b int, a int)")
+            self.refused("42P16", f"UNDROP {kind} both_")
+            self.sql("DROP TABLE pair", "CREATE TABLE pair (a int, b int)", f"UNDROP {kind} both_", "DROP TABLE pair CASCADE")
+        self.sql("CREATE TYPE mood AS ENUM ('sad')", "CREATE TABLE moods (m mood)", "INSERT INTO moods VALUES ('sad')", "DROP TABLE moods")
+        self.refused("22P02", "ALTER TYPE mood RENAME VALUE 'sad' TO 'blue'", "UNDROP TABLE moods")
+        self.assertEqual(self.sql("ALTER TYPE mood ADD VALUE 'sad'", "UNDROP TABLE moods", "TABLE moods"), ["sad"])
+        self.refused("22023", "RESTORE TABLE moods TO TIMESTAMP AS OF '2999-01-01'")
+        self.sql("CREATE TABLE parent (id int PRIMARY KEY)", "INSERT INTO parent VALUES (1)", "CREATE TABLE child (id int REFERENCES parent ON DELETE CASCADE)")
+        self.refused("0A000", "RESTORE TABLE parent TO VERSION AS OF 0")
+
+    def test_the_numbers_of_restored_rows_are_not_given_again(self):
+        self.sql("CREATE TABLE numbered (id serial, n int)", "INSERT INTO numbered (n) VALUES (1), (2)", "TRUNCATE numbered RESTART IDENTITY")
+        self.assertEqual(self.sql("RESTORE TABLE numbered TO VERSION AS OF 1", "INSERT INTO numbered (n) VALUES (3) RETURNING id"), ["3"])
+
     def test_the_last_of_one_name_returns_first(self):
         for number in 1, 2, 3:
             self.sql(f'CREATE TABLE "a/b" AS SELECT {number}', 'DROP TABLE "a/b"')
@@ -46,6 +62,20 @@ class Undo(unittest.TestCase):
         self.refused("0A000", "UNDROP TABLE s.p1")
         self.assertEqual(self.sql("UNDROP MATERIALIZED VIEW s.total", "UNDROP TABLE s.p", "TABLE s.p"), ["1"])
         wait_until(lambda: self.sql("TABLE s.total") == ["12"], "the view follows its table")
+
+    def test_a_sorted_table_returns_with_its_unflushed_rows(self):
+        def tablets(command):
+            return self.cluster.tusk("tablets", *command.split(), user="ann")
+
+        for command in "create cells f", "put cells row f:v first", "drop cells", "create cells g", "drop cells", "purge cells":
+            tablets(command)
+        self.assertEqual(tablets("list"), "")
+        for verb in "undrop", "purge":
+            self.assertIn("no dropped table", self.cluster.refused("tablets", verb, "cells", user="bob"))
+        self.cluster.kill("node1/tabletserver")
+        self.cluster.restart("down")
+        tablets("undrop cells")
+        self.assertIn("first", tablets("scan cells"))
 
     def test_restore_gives_each_earlier_state(self):
         for options in "", "PARTITION BY LIST (part)", "WITH (delta.enableDeletionVectors = true, delta.enableChangeDataFeed = true, enforce_keys = true)":
@@ -65,8 +95,11 @@ class Undo(unittest.TestCase):
 
 class Expiry(unittest.TestCase):
     def test_only_dropped_objects_go_to_the_trash_and_they_expire(self):
-        with LocalCluster("--no-console", "--set", "undo.keep=1s", nodes=1) as cluster:
+        with LocalCluster("--no-console", "--set", "undo.keep=1s", "--tablets", "--set", "tablets.collect_interval=1s", nodes=1) as cluster:
             cluster.tusk("dfs", "-touchz", "/file")
             self.assertNotIn("trash", cluster.tusk("dfs", "-rm", "/file").lower())
             cluster.sql("ann", "CREATE TABLE t (n int)", "DROP TABLE t")
             wait_until(lambda: not cluster.tusk("dfs", "-ls", "-C", "/user/ann/.Trash"), "an empty trash")
+            cluster.tusk("tablets", "create", "cells", "f")
+            cluster.tusk("tablets", "drop", "cells")
+            wait_until(lambda: not cluster.tusk("dfs", "-ls", "-C", "/tablets/tables"), "no sorted table")
