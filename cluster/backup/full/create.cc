@@ -12,6 +12,7 @@
 #include "common/storage/crc32c.h"
 #include "common/text/hex.h"
 #include "dfs/protocol/path.h"
+#include "dfs/protocol/settings.h"
 #include "workflow/protocol/settings.h"
 
 namespace tusk::cluster::backup {
@@ -27,6 +28,9 @@ Result<bool> BacksUpScheduler(const Context& context, const std::optional<Backup
   if (!context.flags.parts.empty()) return context.Wants(kSchedulerObject);
   const std::string addresses = context.config.Get(flow::kSchedulerAddress);
   if (addresses != flow::kSchedulerAddress.default_text || (newest && newest->manifest.Has(kSchedulerObject))) return true;
+  // For a local cluster with a subnet of its own, the default address is that of another cluster.
+  const std::string namenode = context.config.Get(dfs::kNameNodeAddress);
+  if (namenode.starts_with("127.") && !namenode.starts_with("127.0.0.")) return false;
   TUSK_ASSIGN(const auto listener, FindListener(addresses));
   return listener.has_value();
 }

@@ -152,6 +152,9 @@ Status RestoreBackup(const Context& context) {
     TUSK_TRY(master.restore(master.bytes, master.directory).WithContext("cannot restore the " + title));
     std::printf("Restored the %s into %s.\n", title.c_str(), master.directory.c_str());
   }
+  if (context.flags.parts.empty() && !backup.manifest.Has(metadata::kCoordinatorRole.name))
+    std::puts("This backup has no znodes, and therefore no sorted tables.");
+  if (context.flags.parts.empty() && !backup.manifest.Has(flow::kSchedulerRole.name)) std::puts("This backup has no flows.");
   return OkStatus();
 }
 
