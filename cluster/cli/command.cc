@@ -15,6 +15,7 @@
 #include "mapreduce/protocol/jobtracker_settings.h"
 #include "mapreduce/protocol/settings.h"
 #include "mapreduce/protocol/tasktracker_settings.h"
+#include "sqlgateway/values/protocol/autovacuum_settings.h"
 #include "sqlgateway/values/protocol/settings.h"
 #include "tablets/protocol/settings.h"
 #include "workflow/protocol/settings.h"
@@ -27,7 +28,7 @@ config::Config::Schema AllSettings() {
           observe::kDaemonSettings, security::kSecuritySettings, mr::kIsolationSettings,
           mr::kTaskTrackerSettings, mr::kJobTrackerSettings,     dfs::kHdfsSettings,
           tablets::kTabletSettings, flow::kSchedulerSettings,    console::kConsoleSettings,
-          s3::kS3Settings,          dfs::kUndoSettings};
+          s3::kS3Settings,          dfs::kUndoSettings,          sql::kAutovacuumSettings};
 }
 
 std::optional<int> ParseDaemon(const Command& command, const Arguments& arguments) {

@@ -6,8 +6,10 @@
 #include <filesystem>
 #include <set>
 
+#include "common/base/login_name.h"
 #include "common/base/try.h"
 #include "common/cli/command_line.h"
+#include "common/net/revoked_user.h"
 #include "common/net/wide_aes.h"
 #include "common/net/wire_security.h"
 #include "common/security/issued_tokens.h"
@@ -67,6 +69,11 @@ Result<std::vector<net::Endpoint>> TokenRegistryOf(const config::Config& config)
 }
 
 Result<net::Identity> TokenToRevoke(const SecurityFlags& flags) {
+  if (!flags.user.empty()) {
+    TUSK_TRY(net::CheckUserName(flags.user));
+    if (flags.user == LoginName()) return InvalidArgument("cannot revoke " + flags.user + ", as whom this command runs");
+    return net::AllCredentialsOf(flags.user);
+  }
   std::string text = flags.token_id;
   if (!flags.file.empty()) {
     TUSK_ASSIGN(text, storage::ReadFile(storage::Disk::Posix(), flags.file, 1 << 10));
@@ -82,11 +89,12 @@ Status RevokeNamedToken(const SecurityFlags& flags, const config::Config& config
   TUSK_ASSIGN(const net::Identity token, TokenToRevoke(flags));
   TUSK_ASSIGN(const auto namenodes, TokenRegistryOf(config));
   TUSK_TRY(security::RevokeToken(namenodes, token).WithContext("cannot revoke " + net::ToText(token)));
-  std::printf("revoked %s\n", net::ToText(token).c_str());
+  std::printf("revoked %s\n", (flags.user.empty() ? net::ToText(token) : "all credentials of " + flags.user).c_str());
   return OkStatus();
 }
 
 std::string TokenExpiryText(const net::Identity& token) {
+  if (token == net::AllCredentialsOf(token.user)) return "(all credentials)";
   const std::time_t seconds = token.expires_s;
   std::tm time{};
   std::array<char, 32> text{};
@@ -107,9 +115,9 @@ Status ListTokens(const std::string& directory, const config::Config& config) {
   std::printf(kRow, "ID", "USER", "EXPIRES", "STATE");
   for (const net::Identity& token : tokens) {
     const std::string id = net::ToText(token);
-    const char* const status = state.revoked.contains(id)             ? "revoked"
-                               : token.expires_s <= net::SecondsNow() ? "expired"
-                                                                      : "valid";
+    const char* const status = !net::CheckNotRevoked(token, state).ok() ? "revoked"
+                               : token.expires_s <= net::SecondsNow()   ? "expired"
+                                                                        : "valid";
     std::printf(kRow, id.c_str(), token.user.c_str(), TokenExpiryText(token).c_str(), status);
   }
   return OkStatus();
@@ -171,6 +179,9 @@ int RunSecurity(const std::vector<std::string>& arguments, const config::Config&
   CLI::App* revoke = app.add_subcommand("revoke", "Revoke one token for good; every daemon refuses it within about a second");
   CLI::Option* id = revoke->add_option("TOKEN_ID", flags.token_id, "The token's ID, from `tusk security tokens`");
   revoke->add_option("--file", flags.file, "A file with the token, instead of its ID")->excludes(id);
+  revoke->add_option("--user", flags.user, "All tokens and certificates of this name instead, also future ones")
+      ->excludes(id)
+      ->excludes("--file");
   revoke->footer("Example: tusk security revoke tusk:user:1767225600:ann");
   CLI::App* certificate = with_folder(app.add_subcommand("certificate", "Make a certificate for a user or a daemon"));
   certificate->add_option("NAME", flags.user, "The user's name; of a daemon any")->required();

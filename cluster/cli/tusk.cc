@@ -232,6 +232,7 @@ std::vector<Command> Commands(const Arguments& all_words, const LinkedParts& par
        {},
        true},
       {"security", "TLS between all processes: init, token, certificate, show", RunSecurity},
+      {"owned", "What a user owns in all services; --give-to hands it over", of_workflows("tusk owned", parts.run_owned)},
       {"getconf", "Settings by Hadoop's names: -confKey dfs.blocksize, -namenodes ... (as `hdfs getconf`)", RunGetConf},
       {"namenode", "Daemon: the namespace of the DFS", daemon(dfs::RunNameNode), true, " --set dfs.namenode_dir=/data/tusk-name"},
       {"datanode", "Daemon: stores blocks", daemon(dfs::RunDataNode), true,

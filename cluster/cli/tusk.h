@@ -20,6 +20,7 @@ struct LinkedParts {
   int (*run_scheduler)(const config::Config& config) = nullptr;
   int (*run_flow)(const std::vector<std::string>& arguments, const config::Config& config) = nullptr;
   int (*run_oozie)(const std::vector<std::string>& arguments, const config::Config& config) = nullptr;
+  int (*run_owned)(const std::vector<std::string>& arguments, const config::Config& config) = nullptr;
   int (*run_console)(const config::Config& config) = nullptr;
   int (*run_backups)(const backup::BackupsFlags& flags, const config::Config& config) = nullptr;
 };

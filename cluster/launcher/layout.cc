@@ -85,10 +85,7 @@ class LayoutBuilder {
       Set(process, kind.own_address_setting, process.master_address);
       Set(process, prefix + "http_address", process.pages.ToString());
     }
-    const auto is_undo = [](const auto& setting) { return setting.first == "undo.keep"; };
-    // A released `tusk` would refuse this section in the configuration file.
-    if (process.role == "namenode" && options_.sql && std::ranges::none_of(options_.settings, is_undo))
-      Set(process, "undo.keep", "24h");
+    if (process.role == "namenode" && options_.sql) KeepDropped(process);
     Set(process, prefix + "dir", process.data_directory);
   }
 
@@ -139,6 +136,7 @@ class LayoutBuilder {
     ProcessSpec& process = Add("node" + std::to_string(number), "tabletserver", address, kTabletHttp);
     process.listens.push_back({address, kTabletPort});
     process.stops_first = true;
+    KeepDropped(process);
     Set(process, "tablets.address", process.listens.back().ToString());
     Set(process, "tablets.http_address", process.pages.ToString());
     Set(process, "dfs.client_host", address);
@@ -205,6 +203,12 @@ class LayoutBuilder {
       list += (disk == 1 ? "" : ",") + directory + "/disk" + std::to_string(disk);
     }
     return list;
+  }
+
+  // A released `tusk` would refuse this section in the configuration file.
+  void KeepDropped(ProcessSpec& process) const {
+    if (std::ranges::none_of(options_.settings, [](const auto& setting) { return setting.first == "undo.keep"; }))
+      Set(process, "undo.keep", "24h");
   }
 
   static void Set(ProcessSpec& process, const std::string& name, const std::string& value) {

@@ -4,6 +4,7 @@
 #include <mutex>
 
 #include "common/base/refused_credentials.h"
+#include "common/net/revoked_user.h"
 
 namespace tusk::net {
 namespace {
@@ -92,6 +93,8 @@ Result<TokenState> ParseTokenState(std::string_view text) {
 }
 
 Status CheckNotRevoked(const Identity& identity, const TokenState& state) {
+  if (!identity.daemon() && !state.revoked.empty() && state.revoked.contains(ToText(AllCredentialsOf(identity.user))))
+    return {Code::kPermissionDenied, "all tokens and certificates of " + identity.user + " have been revoked"};
   if (!HasToken(identity)) return OkStatus();
   if (!state.revoked.empty() && state.revoked.contains(ToText(identity))) {
     return {Code::kPermissionDenied, "the token " + ToText(identity) + " has been revoked; ask an administrator for a new one"};
@@ -114,7 +117,7 @@ std::shared_ptr<const TokenState> TokenStateInUse() {
 }
 
 Status CheckNotRevoked(const Identity& identity) {
-  if (!HasToken(identity)) return OkStatus();
+  if (identity.daemon()) return OkStatus();
   const auto state = TokenStateInUse();
   if (state == nullptr) {
     return Unavailable("this daemon cannot check tokens, because it has not reached the NameNode since it started; try again");

@@ -43,7 +43,7 @@ struct TokenState {
 std::string ToText(const TokenState& state);
 Result<TokenState> ParseTokenState(std::string_view text);
 
-// Returns kPermissionDenied if the token was revoked or its job has ended. Daemons and users with certificates always pass.
+// Returns kPermissionDenied if the token or its user was revoked, or its job has ended. Daemons always pass.
 Status CheckNotRevoked(const Identity& identity, const TokenState& state);
 
 // The state of this process. It is empty at first; null means that a daemon has not fetched it yet.

@@ -45,6 +45,7 @@ PUBLIC_PATHS = (
     "mapreduce/distcp/options.h",
     "mapreduce/distcp/parallel.h",
     "mapreduce/distcp/work_job.h",
+    "sqlgateway/storage/catalog/catalog.h",
     "sqlgateway/storage/catalog/file_names.h",
     "mapreduce/submit/client_config.h",
     "mapreduce/datastream/stream_connector.h",

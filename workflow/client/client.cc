@@ -146,6 +146,15 @@ Result<std::string> Client::Add(const FlowSource& source, const AddOptions& opti
 
 Status Client::Remove(const std::string& flow) { return impl_->Change(ChangeKind::REMOVE, flow).status(); }
 
+Status Client::Give(const std::string& flow, const std::string& owner) {
+  const auto fill = [&](wire::ChangeRequest::Builder request) {
+    request.setFlow(flow);
+    request.setKind(ChangeKind::GIVE);
+    request.setOwner(owner);
+  };
+  return impl_->Call(kChangeFlow, fill).status();
+}
+
 Status Client::Pause(const std::string& flow, bool paused) {
   return impl_->Change(paused ? ChangeKind::PAUSE : ChangeKind::RESUME, flow).status();
 }

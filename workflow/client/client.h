@@ -65,6 +65,8 @@ class Client {
   Result<std::string> Add(const FlowSource& source, const AddOptions& options, std::optional<int64_t> run_at_s = {});
   Status Remove(const std::string& flow);
   Status Pause(const std::string& flow, bool paused);
+  // This needs an administrator, who must also give the files of the old owner's staging directory to the new one.
+  Status Give(const std::string& flow, const std::string& owner);
   Status StartRun(const RunKey& key, const Properties& properties);
   Result<std::vector<int64_t>> Backfill(const std::string& flow, TimeSpan span, bool again, const Properties& properties);
   Status Rerun(const RunKey& key, const RerunOptions& options);

@@ -219,6 +219,14 @@ Status Scheduler::Pause(std::string_view flow, bool paused) {
   return OkStatus();
 }
 
+Status Scheduler::Give(std::string_view flow, std::string owner) {
+  TUSK_ASSIGN(LiveFlow* const live, impl_->FindLive(flow));
+  if (!live->running.empty())
+    return FailedPrecondition("cannot hand over the flow " + live->name + ": a run is executing; wait for it, or kill it first");
+  live->record->owner = std::move(owner);
+  return Pause(flow, true);
+}
+
 Status Scheduler::KillSchedule(std::string_view flow) {
   TUSK_ASSIGN(LiveFlow* const live, impl_->FindLive(flow));
   live->record->schedule_killed = true;

@@ -83,6 +83,8 @@ class Scheduler {
   Status Remove(std::string_view flow);  // It is refused while a run executes.
   // A paused flow makes no scheduled runs and starts no steps. The missed runs are made up afterwards.
   Status Pause(std::string_view flow, bool paused);
+  // Changes the owner and pauses the flow. Orders that have been given keep the old owner. It is refused while a run executes.
+  Status Give(std::string_view flow, std::string owner);
   // Makes a run at any time. Errors: kAlreadyExists.
   Status StartRun(const RunKey& key, Properties properties, int64_t now_ms);
   // Makes the runs of the schedule's past times in `span` that have none, and returns their times. With `again` it also reruns

@@ -18,16 +18,9 @@ std::string FlowsDirectory(const MasterParts& parts, const dfs::FileSystem& file
          std::to_string(parts.group.cluster_id());
 }
 
-}  // namespace
-
-std::string NewFlowDirectory(const MasterParts& parts, const dfs::FileSystem& owners_files, const std::string& flow) {
-  return FlowsDirectory(parts, owners_files) + "/" + flow + "." + std::to_string(SecureRandom64());
-}
-
-Status DeleteOldRuns(const FlowMaster& master, const std::string& owner) {
+Status DeleteOldRunsIn(const FlowMaster& master, dfs::FileSystem* files, const std::string& parent) {
   const MasterParts& parts = master.parts();
-  TUSK_ASSIGN(const auto files, parts.cluster.users.Find(owner));
-  const auto flows = files->List(FlowsDirectory(parts, *files));
+  const auto flows = files->List(parent);
   if (flows.status().code() == Code::kNotFound) return OkStatus();
   TUSK_TRY(flows.status());
   // Only a leader that a majority still follows knows that its state is the newest.
@@ -37,7 +30,7 @@ Status DeleteOldRuns(const FlowMaster& master, const std::string& owner) {
   const Known known = parts.loop.CallBlocking([&] {
     Known directories;
     for (const auto& [name, flow] : master.committed().flows) {
-      if (flow.owner == owner) directories[std::string(dfs::PathName(DirectoryOf(flow)))] = {name, flow.runs.size()};
+      directories[std::string(dfs::PathName(DirectoryOf(flow)))] = {name, flow.runs.size()};
     }
     return directories;
   });
@@ -61,6 +54,26 @@ Status DeleteOldRuns(const FlowMaster& master, const std::string& owner) {
       if (!kept.contains(dfs::PathName(run.path))) TUSK_TRY(files->Delete(run.path, true, dfs::Trash::kSkip).status());
     }
   }
+  return OkStatus();
+}
+
+}  // namespace
+
+std::string NewFlowDirectory(const MasterParts& parts, const dfs::FileSystem& owners_files, const std::string& flow) {
+  return FlowsDirectory(parts, owners_files) + "/" + flow + "." + std::to_string(SecureRandom64());
+}
+
+Status DeleteOldRuns(const FlowMaster& master, const std::string& owner) {
+  TUSK_ASSIGN(const auto files, master.parts().cluster.users.Find(owner));
+  // A flow that was handed over keeps its directory.
+  const auto parents = master.parts().loop.CallBlocking([&] {
+    std::set<std::string> paths{FlowsDirectory(master.parts(), *files)};
+    for (const auto& [name, flow] : master.committed().flows) {
+      if (flow.owner == owner && !DirectoryOf(flow).empty()) paths.emplace(dfs::PathParent(DirectoryOf(flow)));
+    }
+    return paths;
+  });
+  for (const std::string& parent : parents) TUSK_TRY(DeleteOldRunsIn(master, files.get(), parent));
   return OkStatus();
 }
 

@@ -157,6 +157,7 @@ Status Service::Change(Scheduler& scheduler, int64_t now_ms, wire::ChangeRequest
   };
   switch (request.getKind()) {
     case Kind::REMOVE: return scheduler.Remove(flow);
+    case Kind::GIVE: return scheduler.Give(flow, StringOf(request.getOwner()));
     case Kind::PAUSE: return scheduler.Pause(flow, true);
     case Kind::RESUME: return scheduler.Pause(flow, false);
     case Kind::KILL_SCHEDULE: return scheduler.KillSchedule(flow);
@@ -199,11 +200,26 @@ Task<Status> Service::ListChangedInputs(std::string caller, RunKey key, wire::Ch
   co_return OkStatus();
 }
 
+Task<Status> Service::CheckAdministrator(std::string caller, std::string action) {
+  if (caller.empty()) co_return OkStatus();
+  co_return co_await requests_.Run([&] { return access_.Check(caller, "", action); });
+}
+
+Task<Status> Service::Give(std::string caller, wire::ChangeRequest::Reader request, wire::ChangeReply::Builder reply) {
+  const Status allowed = co_await CheckAdministrator(caller, "hand over a flow");
+  TUSK_CO_TRY(allowed);
+  TUSK_CO_TRY(net::CheckUserName(StringOf(request.getOwner())));
+  const Operation give = [&](Scheduler& scheduler, int64_t now_ms) { return Change(scheduler, now_ms, request, reply); };
+  const Status given = co_await Serve("", "", give);
+  TUSK_CO_TRY(given);
+  // The next leadership watches for the flow's inputs as the new owner.
+  if (const auto leadership = master_.leadership()) leadership->End();
+  co_return OkStatus();
+}
+
 Task<Status> Service::Export(std::string caller, bool with_flows, wire::ExportReply::Builder reply) {
-  if (!caller.empty()) {
-    const Status allowed = co_await requests_.Run([&] { return access_.Check(caller, "", "back up the flows"); });
-    TUSK_CO_TRY(allowed);
-  }
+  const Status allowed = co_await CheckAdministrator(caller, "back up the flows");
+  TUSK_CO_TRY(allowed);
   const Operation copy = [&](Scheduler& scheduler, int64_t) {
     reply.setClusterId(master_.parts().group.cluster_id());
     reply.setLastId(scheduler.state().last_id);
@@ -219,6 +235,7 @@ void Service::AddMethods(rpc::Server& server) {
   server.Handle(kExportFlows,
                 [this](Call call, auto request, auto reply) { return Export(CallerOf(call), request.getWithFlows(), reply); });
   server.Handle(kChangeFlow, [this](Call call, wire::ChangeRequest::Reader request, wire::ChangeReply::Builder reply) {
+    if (request.getKind() == wire::ChangeRequest::Kind::GIVE) return Give(CallerOf(call), request, reply);
     return Serve(CallerOf(call), StringOf(request.getFlow()), [this, request, reply](Scheduler& scheduler, int64_t now_ms) {
       return Change(scheduler, now_ms, request, reply);
     });

@@ -28,6 +28,8 @@ class Service {
   Task<Status> Serve(std::string caller, std::string flow, Operation operation);
   Task<Status> Add(const rpc::CallContext& call, wire::AddRequest::Reader request, wire::AddReply::Builder reply);
   Status Change(Scheduler& scheduler, int64_t now_ms, wire::ChangeRequest::Reader request, wire::ChangeReply::Builder reply);
+  Task<Status> CheckAdministrator(std::string caller, std::string action);
+  Task<Status> Give(std::string caller, wire::ChangeRequest::Reader request, wire::ChangeReply::Builder reply);
   Task<Status> Export(std::string caller, bool with_flows, wire::ExportReply::Builder reply);
   Task<Status> ListChangedInputs(std::string caller, RunKey key, wire::ChangedInputsReply::Builder reply);
 

@@ -23,7 +23,7 @@ struct AddRequest {
 struct AddReply { name @0 :Text; }
 
 struct ChangeRequest {
-  enum Kind { remove @0; pause @1; resume @2; killSchedule @3; kill @4; startRun @5; backfill @6; rerun @7; }
+  enum Kind { remove @0; pause @1; resume @2; killSchedule @3; kill @4; startRun @5; backfill @6; rerun @7; give @8; }
   flow @0 :Text;
   kind @1 :Kind;
   span @2 :Span;                  # of one run: its time is beginS
@@ -32,6 +32,7 @@ struct ChangeRequest {
   failedStepsOnly @5 :Bool;       # rerun
   keep @6 :List(Text);            # rerun
   keepsInputs @7 :Bool;           # rerun
+  owner @8 :Text;                 # give, which is for administrators
 }
 struct ChangeReply { timesS @0 :List(Int64); }
 

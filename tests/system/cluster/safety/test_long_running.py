@@ -9,7 +9,7 @@ from waiting import wait_until
 class LongRunning(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.cluster = cls.enterClassContext(LocalCluster("--secure", "--ingest", "--tablets", "--no-console", nodes=1))
+        cls.cluster = cls.enterClassContext(LocalCluster("--secure", "--ingest", "--tablets", "--flows", "--no-console", "--set", "autovacuum.interval=2s", nodes=1))
 
     def test_the_collector_goes_on_with_a_renewed_token(self):
         cluster, scratch = self.cluster, self.cluster.scratch
@@ -24,9 +24,6 @@ class LongRunning(unittest.TestCase):
         cluster.tusk("security", "token", "ann", "--days", "60", "--file", "new")
         (scratch / "new").replace(token)
         cluster.tusk("security", "revoke", "--file", "old")
-        # New connections are needed from here on.
-        cluster.restart("namenode")
-        cluster.restart("node1/datanode")
         with (scratch / "app.log").open("a") as log:
             log.write("2\n")
         wait_until(lambda: cluster.run("tusk", "dfs", "-cat", "/user/ann/logs/*").stdout == "1\n2\n", "the second line")
@@ -56,9 +53,36 @@ class LongRunning(unittest.TestCase):
             self.cluster.csv_rows(statement)
         wait_until(lambda: "division by zero" in self.cluster.run("tusk", "doctor", "--patience", "30000").stdout, "the doctor's finding")
 
-    def test_vacuum_deletes_files_that_expired_before_the_last_checkpoint(self):
-        self.cluster.sql("eve", "CREATE TABLE busy WITH (delta.deletedFileRetentionDuration = 'interval 0 seconds') AS SELECT 0 AS n", *["UPDATE busy SET n = n + 1"] * 25)
-        folder = "/user/tusk/warehouse/public/busy"
-        wait_until(lambda: "checkpoint" in self.cluster.tusk("dfs", "-ls", f"{folder}/_delta_log"), "a checkpoint")
-        self.assertEqual(self.cluster.sql("eve", "VACUUM busy", "TABLE busy"), "25")
-        self.assertEqual(self.cluster.tusk("dfs", "-ls", folder).count(".parquet"), 1)
+    def test_expired_files_go_by_themselves_and_no_others(self):
+        def files(table):
+            return self.cluster.tusk("dfs", "-ls", f"/user/tusk/warehouse/public/{table}").count(".parquet")
+
+        short = "delta.deletedFileRetentionDuration = 'interval 0 seconds'"
+        for table, options in ("a_week", ""), ("by_hand", f"WITH ({short}, autovacuum_enabled = false)"), ("short", f"WITH ({short})"):
+            self.cluster.sql("eve", f"CREATE TABLE {table} {options} AS SELECT 0 AS n", *[f"UPDATE {table} SET n = n + 1"] * 25)
+        wait_until(lambda: files("short") == 1, "the gateway's vacuum")
+        self.assertEqual((files("a_week"), files("by_hand")), (26, 26))
+        self.assertEqual(self.cluster.sql("eve", "VACUUM by_hand", "TABLE by_hand"), "25")
+        self.assertEqual(files("by_hand"), 1)
+
+    def test_a_user_leaves(self):
+        cluster = self.cluster
+        add_user(cluster, "kim")
+        cluster.sql("kim", "CREATE TABLE notes (id serial)", "REVOKE ALL ON notes FROM PUBLIC", "CREATE VIEW counted AS SELECT count(*) FROM notes", "GRANT SELECT ON counted TO eve")
+        cluster.tusk("tablets", "create", "kims", "f", user="kim")
+        (cluster.scratch / "note.toml").write_text('schedule = "0 0 * * *"\nstart = 2024-01-01\nend = 2024-01-01\nwait = ["/user/kim/go"]\n'
+                                                   '[step.note]\nsql = "INSERT INTO notes DEFAULT VALUES"\n')
+        cluster.tusk("flow", "add", "note.toml", user="kim")
+        (cluster.scratch / "kim.toml").write_text(cluster.tusk("security", "certificate", "kim") + f'[dfs]\nnamenode_address = "{cluster.subnet}.251:8020"')
+        cluster.tusk("--conf", "kim.toml", "dfs", "-chmod", "700", "/user/kim")
+        cluster.tusk("security", "revoke", "--user", "kim")
+        self.assertIn("revoked", cluster.refused("--conf", "kim.toml", "dfs", "-ls", "/"))
+        self.assertIn("revoked", cluster.refused("dfs", "-ls", "/", user="kim"))
+        self.assertIn("may not", cluster.refused("owned", "kim", "--give-to", "eve", user="eve"))
+        self.assertLessEqual({"flow\tnote", "sorted table\tkims", "directory\t/user/kim", "SQL object\t/user/tusk/warehouse/public/counted"},
+                             set(cluster.tusk("owned", "kim").splitlines()))
+        cluster.tusk("owned", "kim", "--give-to", "lee")
+        self.assertEqual(cluster.tusk("owned", "kim"), "")
+        for command in "tablets put kims row f:v x", "dfs -touchz /user/kim/go", "flow resume note":
+            cluster.tusk(*command.split(), user="lee")
+        wait_until(lambda: cluster.sql("eve", "TABLE counted") == "1", "the flow's row, through the view")

@@ -32,7 +32,7 @@ class Proxy(http.server.BaseHTTPRequestHandler):
         self.wfile.write(body)
 
     protocol_version = "HTTP/1.1"
-    do_GET = do_HEAD = do_PUT = do_POST = do_DELETE = answer  # noqa: N815
+    do_GET = do_HEAD = do_PUT = do_POST = do_DELETE = answer
 
 
 class S3(unittest.TestCase):

@@ -1,0 +1,42 @@
+#include "cluster/users/owned_command.h"
+
+#include <cstdio>
+#include <optional>
+
+#include "cluster/users/possessions.h"
+#include "common/base/login_name.h"
+#include "common/base/try.h"
+#include "common/cli/command_line.h"
+#include "common/cli/terminal_output.h"
+#include "common/net/token.h"
+
+namespace tusk::cluster {
+namespace {
+
+Status ListAndGive(const config::Config& config, const std::string& user, const std::optional<std::string>& heir) {
+  if (heir) TUSK_TRY(net::CheckUserName(*heir));
+  if (heir && user == LoginName()) return InvalidArgument("cannot take everything from " + user + ", as whom this command runs");
+  return VisitPossessions(config, user, [&heir](const Possession& possession) -> Status {
+    if (heir) TUSK_TRY(possession.give(*heir).WithContext("cannot hand over the " + possession.kind + " " + possession.name));
+    if (!possession.is_part) std::printf("%s\t%s\n", possession.kind.c_str(), cli::ListedName(possession.name).c_str());
+    return OkStatus();
+  });
+}
+
+}  // namespace
+
+int RunOwned(const std::vector<std::string>& arguments, const config::Config& config) {
+  std::string user;
+  std::optional<std::string> heir;
+  CLI::App app("Lists a user's running jobs, flows, sorted tables, foreign servers, subscriptions, SQL objects and files.",
+               "tusk owned");
+  app.add_option("USER", user, "The user's name")->required();
+  app.add_option("--give-to", heir, "Make this user their owner; flows are paused");
+  app.footer("Examples:\n  tusk owned ann\n  tusk owned ann --give-to bob");
+  if (const auto code = cli::Parse(app, arguments)) return *code;
+  const Status done = ListAndGive(config, user, heir);
+  std::fflush(stdout);
+  return done.ok() ? cli::kExitOk : cli::Fail("tusk owned", done);
+}
+
+}  // namespace tusk::cluster
