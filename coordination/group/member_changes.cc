@@ -34,6 +34,8 @@ Task<Result<LogIndex>> MembershipManager::ChangeWithRetries(raft::ChangeMember::
 }
 
 Task<Result<raft::NodeId>> MembershipManager::AddMember(MemberInfo info) {
+  // The first attempt may use the connection to the process that the new member replaces.
+  (void)co_await Greet(info.address);
   const Greeting reply = co_await Greet(info.address);
   if (!reply.ok()) {
     co_return FailedPrecondition("no " + noun() + " answers at " + info.address + "; start it first, with " +
