@@ -32,6 +32,7 @@ uint64_t BlockOf(wire::DataRequest::Reader request) {
     case wire::DataRequest::REPLICA: return request.getReplica().getBlock().getId();
     case wire::DataRequest::COPY: return request.getCopy().getBlock().getId();
     case wire::DataRequest::OPEN: return request.getOpen().getBlock().getId();
+    case wire::DataRequest::HOLD: break;
   }
   return 0;
 }

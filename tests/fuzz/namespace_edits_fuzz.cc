@@ -220,8 +220,8 @@ std::vector<std::string> Seeds() {
     Inode directory;
     directory.is_directory = true;
     auto entry = restore.initEntries(1)[0];
-    entry.setPath(DataOf("/restored"));
-    entry.setRecord(DataOf(Encode(directory)));
+    entry.setPath(Data("/restored"));
+    entry.setRecord(Data(Encode(directory)));
   });
   Add(&files, [](edit::Edit::Builder edit) {
     auto synced = edit.initNoteSynced(1)[0];
