@@ -1,0 +1,87 @@
+"""What every service promises on a secured cluster with three masters. The tests run in the order of their names. soak.py shows that nothing grows."""
+import base64
+import getpass
+import json
+import ssl
+import time
+import unittest
+import urllib.request
+
+from local_cluster import CommandFailed
+from services import Znodes, all_services
+from waiting import poll, wait_until
+
+
+def refusal(service):
+    try:
+        service.advance()
+    except CommandFailed as error:
+        return str(error).lower()
+    return ""
+
+
+class Contract(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.cluster, cls.services = cls.enterClassContext(all_services("--monitoring", nodes=2))
+        cls.processes = cls.cluster.processes()
+        # Znodes have no owner.
+        cls.owners = [service for service in cls.services if not isinstance(service, Znodes)]
+
+    def for_each(self, services, *steps):
+        for step in steps:
+            for service in services:
+                with self.subTest(service.name):
+                    step(service)
+
+    def all_go_on(self):
+        self.for_each(self.services, lambda service: service.advance(), lambda service: service.await_total())
+
+    def fetch(self, url):
+        trust = ssl.create_default_context(cafile=self.cluster.directory / "security/authority.pem")
+        login = f"{getpass.getuser()}:{self.cluster.token_file(getpass.getuser()).read_text().strip()}"
+        opener = urllib.request.build_opener(urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=trust))
+        with opener.open(urllib.request.Request(url, headers={"Authorization": "Basic " + base64.b64encode(login.encode()).decode()}), timeout=60) as answer:
+            return answer.read().decode()
+
+    def alerts(self):
+        alerts = json.loads(self.fetch(self.processes["prometheus"]["url"] + "/api/v1/alerts"))["data"]["alerts"]
+        return " ".join(alert["labels"]["alertname"] for alert in alerts if alert["state"] == "firing")
+
+    def test_1_renewed_tokens_are_used(self):
+        self.all_go_on()
+        for service in self.services:
+            old = self.cluster.scratch / f"{service.name}.old"
+            old.hardlink_to(self.cluster.token_file(service.name))
+            service.renew_token(3600)
+            self.cluster.tusk("security", "revoke", "--file", old)
+        self.all_go_on()
+
+    def test_2_clients_fail_over(self):
+        """The lists of gateways, ingest servers and coordinators always begin with one that is down."""
+        for number in 1, 2:
+            for name in self.cluster.leader("namenode"), self.cluster.leader("jobtracker"), f"scheduler{number}", f"node{number}/tabletserver":
+                self.cluster.kill(name)
+            self.all_go_on()
+            self.cluster.restart("down")
+
+    def test_3_quotas_hold_and_failures_show_within_a_minute(self):
+        for service in self.owners:
+            service.exceed_quota()
+        background = [service for service in self.owners if service.alert]
+        self.for_each(background, lambda service: service.advance())
+        deadline = time.monotonic() + 60
+
+        def shows(text, read):
+            poll(lambda: text in read(), deadline - time.monotonic(), interval=2)
+            self.assertIn(text, read())
+
+        console = self.processes["console"]["url"].replace("http:", "https:")
+        self.for_each(background, lambda service: shows(service.alert, self.alerts), lambda service: shows("quota", service.status),
+                      lambda service: shows(service.name, lambda: self.cluster.run("tusk", "doctor", "--patience", "30000").stdout),
+                      lambda service: shows(service.name, lambda: json.dumps(json.loads(self.fetch(console + "/api/health"))["findings"])))
+        self.for_each([service for service in self.owners if not service.alert], lambda service: wait_until(lambda: "quota" in refusal(service), "a refusal", 60, interval=1))
+
+    def test_4_users_above_their_quota_can_delete(self):
+        before = {service: service.space() for service in self.owners}
+        self.for_each(self.owners, lambda service: service.remove(), lambda service: wait_until(lambda: service.space() < before[service], "free space", 60, interval=1))
