@@ -77,6 +77,13 @@ bool CouldBeWritten(edit::Edit::Reader edit) {
       }
       return IsNormal(concat.getTarget());
     }
+    case edit::Edit::RESTORE_INODES:
+      for (const auto entry : edit.getRestoreInodes().getEntries()) {
+        const auto inode = DecodeInode(Text(entry.getRecord()));
+        if (!IsNormal(entry.getPath()) || !inode) return false;
+        if (!inode->symlink.empty() && !dfs::CheckLinkTarget(inode->symlink).ok()) return false;
+      }
+      return true;
     case edit::Edit::SET_USER_QUOTA: return IsName(edit.getSetUserQuota().getUser());
     case edit::Edit::SET_OPERATOR_STATE:
     case edit::Edit::RAISE_FENCE:
