@@ -45,8 +45,13 @@ class EngineCatalog final : public analyzer::Catalog {
 Result<std::string> TranslateQuery(engine::Engine& engine, const std::string& sql) {
   TUSK_ASSIGN(const auto statements, dialect::Parse(sql, [&](const std::string& query) { return engine.IsQuery(query); }));
   EngineCatalog catalog(engine);
-  TUSK_ASSIGN(const analyzer::Analyzed analyzed, analyzer::Analyze(statements.at(0), {}, catalog));
-  return std::get<dialect::Query>(analyzed.statement.body).sql;
+  Result<analyzer::Analyzed> analyzed = analyzer::Analyze(statements.at(0), {}, catalog);
+  // PostgreSQL lacks min and max of some types, such as boolean. A session falls back to loose types for them.
+  const std::string refusal = analyzed.ok() ? "" : FromStatus(analyzed.status()).message;
+  if (refusal.starts_with("function min(") || refusal.starts_with("function max("))
+    analyzed = analyzer::Analyze(statements.at(0), {.has_loose_types = true}, catalog);
+  TUSK_TRY(analyzed.status());
+  return std::get<dialect::Query>(analyzed->statement.body).sql;
 }
 
 }  // namespace tusk::sql::jobs
