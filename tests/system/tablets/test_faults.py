@@ -21,7 +21,7 @@ long_run_only = unittest.skipUnless("TUSK_TEST_KILLS" in os.environ, "it runs if
 # A table splits only while it grows, so a long run begins again with a new cluster.
 FAULTS_PER_CLUSTER = 50
 # With these, the small tables of a test are flushed, compacted, split and cleaned up all the time.
-SMALL = {"tablets.split_size": "48k", "tablets.log_segment": "16k", "tablets.collect_interval": "300ms"}
+SMALL = {"tablets.split_size": "48k", "tablets.log_segment": "16k", "tablets.collect_interval": "300ms", "undo.keep": "2s"}
 # Each is an action and its victim, with a weight. A stall is a freeze that is shorter than a session.
 FAULTS = {("kill", "node{}/tabletserver"): 8, ("kill", "node{}"): 3, ("kill", "node{}/datanode"): 2, ("kill", "coordinator"): 1,
           ("kill", "namenode"): 1, ("terminate", "node{}/tabletserver"): 4, ("freeze", "node{}/tabletserver"): 1, ("freeze", "node{}"): 1,

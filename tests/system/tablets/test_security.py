@@ -56,6 +56,7 @@ CALLS = {
     "DropRowRange": ("admin", lambda t: t.admin.drop_row_range({"name": t.name, "delete_all_data_from_table": True})),
     "DeleteTable": ("admin", lambda t: t.admin.delete_table({"name": t.name})),
 }
+FOR_DROPPED_TABLES = {"UndeleteTable", "PurgeTable"}
 FOR_EVERY_USER = {"PingAndWarm", "CreateTable", "ListTables", "TestIamPermissions", "Renew", "Release"}
 
 
@@ -155,7 +156,7 @@ class Authentication(unittest.TestCase):
         self.assertEqual(code_of(plain, "/google.bigtable.v2.Bigtable/PingAndWarm"), grpc.StatusCode.UNAVAILABLE)
 
     def test_users_cannot_make_any_call_that_this_file_does_not_test(self):
-        others = [method for method in all_methods() if method.rsplit("/", 1)[1] not in CALLS.keys() | FOR_EVERY_USER]
+        others = [method for method in all_methods() if method.rsplit("/", 1)[1] not in CALLS.keys() | FOR_DROPPED_TABLES | FOR_EVERY_USER]
         self.assertIn("/tusk.tablets.wire.TabletServer/Execute", others)
         for user in ("ann", cluster.output("id", "-un").strip()):
             for method in others:
@@ -195,6 +196,20 @@ class Permissions(unittest.TestCase):
                     call(bobs)
         with self.assertRaises(exceptions.NotFound):
             anns.values()
+
+    def test_a_writer_can_neither_undelete_nor_purge(self):
+        service = "google.bigtable.admin.v2.BigtableTableAdmin"
+        anns = anns_table()
+        grant(anns, bob="write")
+        anns.admin.delete_table({"name": anns.name})
+        for name in FOR_DROPPED_TABLES:
+            with self.subTest(name), self.assertRaisesRegex(exceptions.NotFound, "that you may administer"):
+                call_with_strings(Table(Login("bob"), anns.id), f"{service}/{name}")
+        anns.admin.undelete_table({"name": anns.name})
+        self.assertEqual(anns.values(), "1 2")
+        anns.admin.delete_table({"name": anns.name})
+        call_with_strings(anns, f"{service}/PurgeTable")
+        self.assertRaises(exceptions.NotFound, anns.admin.undelete_table, {"name": anns.name})
 
     def test_a_revocation_holds_at_once_on_all_servers_and_ends_a_scan(self):
         anns = anns_table()
