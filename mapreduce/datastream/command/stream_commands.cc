@@ -94,7 +94,11 @@ int ShowStreamStatus(Streams& streams, const StreamFlags& flags) {
        {"tasks", "batch", "records", "batch_p50_milliseconds", "batch_p99_milliseconds", "starts_since_last_commit",
         "bad_records", "late_records", "dropped_late_records", "lost_records", "state_bytes"})
     std::printf("  %-26s %s\n", figure, Figure(*facts, figure).c_str());
-  if (facts->status) std::printf("  %s\n", WhyStuck(*facts->status).sentence.c_str());
+  if (facts->runs()) {
+    std::printf("  %s\n", streams.WhyStuck(*facts).sentence.c_str());
+  } else if (facts->status) {
+    std::printf("  %s\n", WhyStuck(*facts->status).sentence.c_str());
+  }
   return ExitCodeAfterOutput(facts->unknown);
 }
 
