@@ -47,26 +47,28 @@ Status Upload(dfs::FileSystem& fs, const LocalFile& file, const std::string& loc
   return out->Close();
 }
 
-// Uploads into `directory`. `before_writing` is called unless the file is there already.
-Result<UploadedBinary> UploadOnce(dfs::FileSystem& fs, const std::string& local, const std::string& directory,
-                                  const std::function<Status()>& before_writing) {
-  const LocalFile file(local);
+Result<std::string> DigestOfLocalFile(const LocalFile& file, const std::string& local) {
   if (file.fd < 0) return FromErrno(errno, "cannot open " + local);
   struct stat info {};
   if (::fstat(file.fd, &info) != 0) return FromErrno(errno, "cannot read " + local);
   if (!S_ISREG(info.st_mode)) return InvalidArgument(local + " is not a file, and only files can be sent along with a job");
+  if (const auto known = KnownDigest(info)) return *known;
+  Sha256 sha;
+  TUSK_TRY(ForEachPiece(file, local, [&sha](std::span<const std::byte> bytes) {
+    sha.Add(bytes);
+    return OkStatus();
+  }));
+  std::string digest = sha.HexDigest();
+  RememberDigest(info, digest);
+  return digest;
+}
+
+// Uploads into `directory`. `before_writing` is called unless the file is there already.
+Result<UploadedBinary> UploadOnce(dfs::FileSystem& fs, const std::string& local, const std::string& directory,
+                                  const std::function<Status()>& before_writing) {
+  const LocalFile file(local);
   UploadedBinary binary;
-  if (const auto known = KnownDigest(info)) {
-    binary.digest = *known;
-  } else {
-    Sha256 sha;
-    TUSK_TRY(ForEachPiece(file, local, [&sha](std::span<const std::byte> bytes) {
-      sha.Add(bytes);
-      return OkStatus();
-    }));
-    binary.digest = sha.HexDigest();
-    RememberDigest(info, binary.digest);
-  }
+  TUSK_ASSIGN(binary.digest, DigestOfLocalFile(file, local));
   binary.path = directory + "/" + binary.digest;
   const auto there = fs.StatLink(binary.path);
   if (there.ok() && there->owner == UserOfFileSystem(fs)) return binary;
@@ -96,6 +98,11 @@ Result<UploadedBinary> UploadBinary(dfs::FileSystem& fs, const std::string& loca
   }
   // TaskTrackers compare a binary with its digest. So the directory needs no check, and no request, unless bytes are written.
   return UploadOnce(fs, local, UserStagingPath(fs, staging), [&] { return PrepareUserStaging(fs, staging).status(); });
+}
+
+Result<std::string> PathOfUpload(const dfs::FileSystem& fs, const std::string& local, const std::string& staging) {
+  TUSK_ASSIGN(const std::string digest, DigestOfLocalFile(LocalFile(local), local));
+  return UserStagingPath(fs, staging) + "/" + digest;
 }
 
 Result<UploadedBinary> UploadFile(dfs::FileSystem& fs, const std::string& local, const std::string& staging) {

@@ -20,5 +20,7 @@ struct UploadedBinary {
 Result<UploadedBinary> UploadFile(dfs::FileSystem& fs, const std::string& local, const std::string& staging);
 // Also kInvalidArgument: it cannot be executed.
 Result<UploadedBinary> UploadBinary(dfs::FileSystem& fs, const std::string& local, const std::string& staging);
+// Returns where these two would put the file.
+Result<std::string> PathOfUpload(const dfs::FileSystem& fs, const std::string& local, const std::string& staging);
 
 }  // namespace tusk::mr

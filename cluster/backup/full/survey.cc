@@ -6,7 +6,9 @@
 
 #include "common/base/try.h"
 #include "common/cli/progress.h"
+#include "mapreduce/client/upload.h"
 #include "mapreduce/distcp/parallel.h"
+#include "mapreduce/protocol/settings.h"
 
 namespace tusk::cluster::backup {
 namespace {
@@ -74,6 +76,9 @@ Result<Index> SurveySnapshot(const Context& context, const std::string& snapshot
   cli::Progress listing({.label = "listing", .unit = cli::ProgressUnit::kItems, .plain_every = kProgressEvery});
   TUSK_TRY(ListEntries(files, snapshot, listing, &index.entries));
   listing.Finish();
+  // The job of an earlier backup has left this program there, and uploads it again if it is missing.
+  TUSK_ASSIGN(const std::string program, mr::PathOfUpload(files, "/proc/self/exe", context.config.Get(mr::kStagingDir)));
+  std::erase_if(index.entries, [&program](const Entry& entry) { return entry.path == program && !entry.is_directory; });
   cli::Progress progress(
       {.label = "attributes", .unit = cli::ProgressUnit::kItems, .total = index.entries.size(), .plain_every = kProgressEvery});
   TUSK_TRY(mr::distcp::ParallelFor(index.entries.size(), mr::distcp::kRequestThreads, [&](size_t at) {
