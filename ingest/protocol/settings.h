@@ -5,8 +5,8 @@
 
 namespace tusk::sql {
 
-inline constexpr config::Setting<std::string> kIngestAddress{"ingest.address", "127.0.0.1:9060",
-                                                             "Where tusk ingest takes calls of BigQuery's Storage Write API."};
+inline constexpr config::Setting<std::string> kIngestAddress{
+    "ingest.address", "127.0.0.1:9060", "Where tusk ingest takes calls of BigQuery's Storage Write API. Clients take a list."};
 inline constexpr config::Setting<std::string> kIngestHttpAddress{"ingest.http_address", "127.0.0.1:9061",
                                                                  "Where tusk ingest serves its pages."};
 inline constexpr config::Setting<int64_t> kIngestConnections{"ingest.max_connections", 10'000, "AppendRows calls at a time.", 1,

@@ -18,16 +18,16 @@ constexpr int kReceiveWaitMs = 50;
 
 Result<std::unique_ptr<GatewayConnection>> GatewayConnection::Open(const Gateway& gateway, const Caller& caller,
                                                                    const std::string& options) {
-  pq::Parameters parameters{{"host", gateway.address.host},
-                            {"port", std::to_string(gateway.address.port)},
-                            {"dbname", "tusk"},
-                            {"user", caller.user},
-                            {"password", caller.token},
-                            {"sslmode", caller.token.empty() ? "prefer" : "require"},
-                            {"options", options},
-                            {"application_name", "tusk console"},
-                            {"client_encoding", "UTF8"},
-                            {"connect_timeout", "10"}};
+  std::string hosts, ports;
+  for (const net::Endpoint& address : gateway.addresses) {
+    hosts += "," + address.host;
+    ports += "," + std::to_string(address.port);
+  }
+  pq::Parameters parameters{{"host", hosts.substr(1)},   {"port", ports.substr(1)},
+                            {"dbname", "tusk"},          {"user", caller.user},
+                            {"password", caller.token},  {"sslmode", caller.token.empty() ? "prefer" : "require"},
+                            {"options", options},        {"application_name", "tusk console"},
+                            {"client_encoding", "UTF8"}, {"connect_timeout", "10"}};
   pq::IgnoreAccountCredentials(&parameters);
   TUSK_ASSIGN(pq::ConnectionPointer connection, pq::Connect(parameters, pq::Dbname::kNameOnly));
   if (!pq::IsConnected(connection.get())) {

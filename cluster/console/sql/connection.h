@@ -25,7 +25,8 @@ namespace tusk::console {
 using pq::ResultPointer;
 
 struct Gateway {
-  net::Endpoint address;
+  // A connection goes to the first one that answers.
+  std::vector<net::Endpoint> addresses;
   // Once this is set, no connection waits for a result any longer.
   std::shared_ptr<std::atomic<bool>> is_stopping = std::make_shared<std::atomic<bool>>(false);
 };

@@ -13,6 +13,7 @@
 #include "cluster/console/sql/leases.h"
 #include "cluster/console/sql/upload.h"
 #include "common/base/try.h"
+#include "common/rpc/leader_client.h"
 #include "dfs/client/users.h"
 #include "sqlgateway/values/protocol/settings.h"
 
@@ -77,8 +78,8 @@ void SendDownload(http::Exchange& exchange, const Download& download) {
 
 class SqlService {
  public:
-  SqlService(const config::Config& config, net::Endpoint gateway, const dfs::ClientOptions& files)
-      : gateway_{.address = std::move(gateway)},
+  SqlService(const config::Config& config, std::vector<net::Endpoint> gateways, const dfs::ClientOptions& files)
+      : gateway_{.addresses = std::move(gateways)},
         max_upload_bytes_(config.Get(kConsoleMaxUpload)),
         users_([files](const std::string& user) {
           dfs::ClientOptions options = files;
@@ -258,9 +259,9 @@ class SqlService {
 }  // namespace
 
 Result<std::function<void()>> AddSqlRoutes(Routes& routes, const config::Config& config) {
-  TUSK_ASSIGN(net::Endpoint gateway, net::ParseEndpoint(config.Get(sql::kGatewayAddress), 5432));
+  TUSK_ASSIGN(auto gateways, rpc::ParseAddressList(config.Get(sql::kGatewayAddress), 5432));
   TUSK_ASSIGN(const dfs::ClientOptions files, dfs::ClientOptions::FromConfig(config));
-  const auto service = std::make_shared<SqlService>(config, std::move(gateway), files);
+  const auto service = std::make_shared<SqlService>(config, std::move(gateways), files);
   for (const char* const method : {"GET", "POST"}) {
     routes.Stream(method, std::string(kSqlPrefix),
                   [service](http::Exchange& exchange, const Caller& caller) { service->Serve(exchange, caller); });

@@ -9,6 +9,7 @@
 #include "common/base/login_name.h"
 #include "common/base/try.h"
 #include "common/compress/format.h"
+#include "common/rpc/leader_client.h"
 #include "common/security/use_security.h"
 #include "dfs/client/uri.h"
 #include "dfs/protocol/user_path.h"
@@ -57,13 +58,20 @@ Result<Address> DatabaseAddress(const Flags& flags, const config::Config& config
 }
 
 Result<std::unique_ptr<PostgresConnection>> ConnectToGateway(const config::Config& config) {
-  TUSK_ASSIGN(Address address, ParseAddress("postgresql://" + config.Get(sql::kGatewayAddress) + "/tusk"));
+  TUSK_ASSIGN(const auto gateways, rpc::ParseAddressList(config.Get(sql::kGatewayAddress), 5432));
+  Address address;
+  address.database = "tusk";
   // The step of a workflow has the account of its TaskTracker, but acts for the flow's owner.
   const char* const owner = std::getenv("TUSK_FLOW_OWNER");
   address.user = owner != nullptr ? owner : LoginName();
   TUSK_ASSIGN(address.password, security::TokenFor(address.user, config));
   address.options = {{"application_name", "tusk sqoop"}, {"sslmode", address.password.empty() ? "prefer" : "require"}};
-  return PostgresConnection::Open(address, "Tusk's SQL gateway");
+  for (size_t i = 0;; ++i) {
+    address.host = gateways.at(i).host;
+    address.port = gateways[i].port;
+    auto connection = PostgresConnection::Open(address, "Tusk's SQL gateway");
+    if (connection.ok() || i + 1 == gateways.size()) return connection;
+  }
 }
 
 Result<std::shared_ptr<dfs::FileSystem>> ConnectToFiles(const config::Config& config) {
