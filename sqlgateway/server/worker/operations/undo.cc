@@ -15,6 +15,7 @@
 #include "sqlgateway/execution/warehouse/table_properties.h"
 #include "sqlgateway/server/worker/operations/foreign_keys.h"
 #include "sqlgateway/server/worker/settings.h"
+#include "sqlgateway/storage/tables/path_text.h"
 #include "sqlgateway/storage/tables/schema_text.h"
 
 namespace tusk::sql::worker {
@@ -52,6 +53,18 @@ std::vector<tables::DataFile> FilesOnlyIn(const tables::Snapshot& of, const tabl
     if (!known.contains({file.path, file.deletion_vector})) files.push_back(file);
   }
   return files;
+}
+
+Status CheckFilesAreKept(Work& work, const warehouse::Target& version, const std::vector<tables::DataFile>& files) {
+  for (const tables::DataFile& file : files) {
+    TUSK_ASSIGN(const bool exists, work.catalog.files().Exists(tables::AbsolutePath(version.relation.folder, file.path)));
+    if (exists) continue;
+    return Refuse("22023",
+                  "cannot restore version " + std::to_string(version.snapshot->version) + " of " + version.relation.name +
+                      ", because its file " + file.path + " is gone, as after VACUUM",
+                  "Choose a later version, or restore the table from a backup.");
+  }
+  return OkStatus();
 }
 
 // A sequence that has been restarted would give the numbers of the restored rows again.
@@ -101,6 +114,7 @@ Status RestoreVersion(Work& work, const dialect::Undo& undo) {
   }
   warehouse::Written written;
   if (auto lost = FilesOnlyIn(*before.snapshot, *target.snapshot); !lost.empty()) {
+    TUSK_TRY(CheckFilesAreKept(work, before, lost));
     const std::string rows = FormatSql("SELECT {} FROM {}", RawSql(warehouse::ColumnList(metadata)),
                                        RawSql(warehouse::StoredRowsWithScales(work, before, std::move(lost))));
     TUSK_ASSIGN(written, warehouse::WriteRows(work, target, warehouse::FittedRows(target, rows)));

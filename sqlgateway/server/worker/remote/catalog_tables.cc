@@ -125,10 +125,12 @@ CatalogRows SubscriptionStatusRows(const RemoteListing& listing) {
   CatalogRows rows;
   for (const remote::Subscription& subscription : listing.stored.subscriptions) {
     const auto stored = listing.StatusOf(subscription);
-    const subscriptions::SubscriptionStatus status = stored.value_or(subscriptions::SubscriptionStatus());
+    subscriptions::SubscriptionStatus status = stored.value_or(subscriptions::SubscriptionStatus());
     const bool is_expired = stored && status.IsExpired(Clock::System().WallMillis());
     const bool runs = subscription.enabled && stored && !is_expired;
     const std::string state = !subscription.enabled ? "disabled" : is_expired ? "stopped" : status.state;
+    if (state == "stopped" && status.error.empty())
+      status.error = "no SQL gateway runs the subscription; start one that has the source in sql.allowed_databases";
     rows.push_back(MakeRow(subscription.oid, subscription.name, runs ? ToCell(status.pid) : engine::Cell(), state,
                            MessageCell(status.error, listing.is_superuser), UnlessEmpty(status.gateway),
                            UnlessEmpty(status.position), status.batches, status.changes, status.committed_ms,
