@@ -23,12 +23,13 @@ std::string AddressesOf(const raft::Configuration& configuration) {
 
 }  // namespace
 
-// Another change may be under way, or a learner almost there.
+// Another change may be under way, a learner almost there, or a voter silent for a moment, as on a busy disk.
 Task<Result<LogIndex>> MembershipManager::ChangeWithRetries(raft::ChangeMember::Kind kind, raft::NodeId node, std::string text) {
   const TimePoint deadline = Clock::System().Now() + kPatience;
   for (;;) {
     auto changed = co_await group_.Change(kind, node, text);
-    if (changed.status().code() != Code::kUnavailable || !group_.leads() || Clock::System().Now() > deadline) co_return changed;
+    const bool may_pass = changed.status().code() == Code::kUnavailable || changed.status().code() == Code::kFailedPrecondition;
+    if (!may_pass || !group_.leads() || Clock::System().Now() > deadline) co_return changed;
     TUSK_CO_TRY(co_await SleepFor(kTryAgain));
   }
 }
