@@ -11,6 +11,7 @@
 #include "sqlgateway/execution/engine/output_settings.h"
 #include "sqlgateway/execution/warehouse/commit.h"
 #include "sqlgateway/execution/warehouse/table_properties.h"
+#include "sqlgateway/storage/tables/checkpoint.h"
 #include "sqlgateway/storage/tables/vacuum.h"
 #include "sqlgateway/values/times/settings.h"
 #include "sqlgateway/views/micro_batch.h"
@@ -250,7 +251,12 @@ Status Maintainer::DeleteUnused() {
     if (name.starts_with(kScratchPrefix) || HasNumberBelow(name, kPositionPrefix, batch_))
       TUSK_TRY(files.Delete(entry.path, false, dfs::Trash::kSkip).status());
   }
-  for (const std::string& folder : Tables()) TUSK_TRY(tables::Vacuum(files, folder, warehouse_.catalog().format(), {}).status());
+  for (const std::string& folder : Tables()) {
+    TUSK_TRY(tables::Vacuum(files, folder, warehouse_.catalog().format(), {}).status());
+    // The log expires only up to a checkpoint, and a view that changes slowly takes long to reach the next regular one.
+    TUSK_ASSIGN(const tables::SnapshotPtr newest, warehouse_.catalog().Snapshot(folder));
+    if (newest->version > 0) TUSK_TRY(tables::WriteCheckpoint(files, folder, warehouse_.catalog().format(), newest->version));
+  }
   return OkStatus();
 }
 
