@@ -6,6 +6,7 @@
 
 #include "common/base/try.h"
 #include "common/net/message_stream.h"
+#include "common/net/renewed_credentials.h"
 #include "dfs/client/recovery_plan.h"
 #include "dfs/protocol/convert.h"
 #include "dfs/protocol/data_transfer.capnp.h"
@@ -215,6 +216,13 @@ Status BlockWriter::AllocatePipeline(PacketBuffer* whole) {
 
 Status BlockWriter::Recover(Failure failure) {
   pipeline_.reset();
+  // A healthy DataNode ends the connection when the token that has been replaced is revoked.
+  if (const auto renewed = net::RenewedCredentials(); renewed != retried_credentials_) {
+    retried_credentials_ = renewed;
+    TUSK_ASSIGN(std::optional<Failure> again, Resume(nodes_, std::nullopt));
+    if (!again) return OkStatus();
+    failure = std::move(*again);
+  }
   while (true) {
     const RecoveryPlan plan =
         PlanRecovery({.pipeline = nodes_, .failed = failure.node, .acked_bytes = window_.acked_bytes(), .tries = recoveries_++});

@@ -20,6 +20,7 @@
 #include <thread>
 #include <vector>
 
+#include "common/net/wire_security.h"
 #include "dfs/client/client_context.h"
 #include "dfs/client/packet_window.h"
 #include "dfs/client/pipeline.h"
@@ -119,6 +120,7 @@ class BlockWriter {
   bool ending_ = false;           // the last packet is shipped, not acknowledged
   uint32_t chunk_bytes_;          // of block_
   uint32_t recoveries_ = 0;
+  std::shared_ptr<const net::WireSecurity> retried_credentials_;
   uint32_t restarts_ = 0;  // blocks given up since one was finished
   std::set<uint64_t> excluded_;
   std::chrono::steady_clock::time_point last_send_;
