@@ -8,13 +8,26 @@
 #include "common/base/try.h"
 #include "common/cli/command_line.h"
 #include "common/cli/terminal_output.h"
+#include "common/net/revoked_user.h"
 #include "common/net/token.h"
+#include "common/net/wire_security.h"
+#include "common/security/token_follower.h"
+#include "dfs/client/file_system.h"
 
 namespace tusk::cluster {
 namespace {
 
+Status CheckHeir(const config::Config& config, const std::string& heir) {
+  TUSK_TRY(net::CheckUserName(heir));
+  if (net::WireSecurity::InUse() == nullptr || !net::WireSecurity::InUse()->self().daemon()) return OkStatus();
+  TUSK_ASSIGN(const auto options, dfs::ClientOptions::FromConfig(config));
+  TUSK_ASSIGN(const net::TokenState tokens, security::FetchTokenState(options.NameNodes()));
+  if (!tokens.revoked.contains(net::ToText(net::AllCredentialsOf(heir)))) return OkStatus();
+  return InvalidArgument("cannot hand anything over to " + heir + ", who is revoked; choose another user");
+}
+
 Status ListAndGive(const config::Config& config, const std::string& user, const std::optional<std::string>& heir) {
-  if (heir) TUSK_TRY(net::CheckUserName(*heir));
+  if (heir) TUSK_TRY(CheckHeir(config, *heir));
   if (heir && user == LoginName()) return InvalidArgument("cannot take everything from " + user + ", as whom this command runs");
   return VisitPossessions(config, user, [&heir](const Possession& possession) -> Status {
     if (heir) TUSK_TRY(possession.give(*heir).WithContext("cannot hand over the " + possession.kind + " " + possession.name));

@@ -139,8 +139,11 @@ class PossessionFinder {
     const bool is_own = file.owner == user_ && file.symlink.empty();
     if (is_own) {
       const bool is_sql = dfs::PathParent(dfs::PathParent(file.path)) == warehouse_;
+      const bool is_internal = file.path.starts_with(warehouse_ + "/.sequence-") ||
+                               (is_sql && dfs::PathName(file.path).starts_with(sql::catalog::kDependentFile));
       const char* const kind = is_sql ? "SQL object" : file.is_directory ? "directory" : "file";
-      TUSK_TRY(visit_({kind, file.path, [&](const std::string& heir) { return GiveFile(file, heir); }, is_in_own && !is_sql}));
+      TUSK_TRY(visit_({kind, file.path, [&](const std::string& heir) { return GiveFile(file, heir); },
+                       is_internal || (is_in_own && !is_sql)}));
     }
     if (!file.is_directory) return OkStatus();
     TUSK_ASSIGN(const std::vector<dfs::FileStatus> children, files_->List(file.path));

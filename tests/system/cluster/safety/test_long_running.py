@@ -27,6 +27,7 @@ class LongRunning(unittest.TestCase):
         with (scratch / "app.log").open("a") as log:
             log.write("2\n")
         wait_until(lambda: cluster.run("tusk", "dfs", "-cat", "/user/ann/logs/*").stdout == "1\n2\n", "the second line")
+        self.assertNotIn("broke at", (scratch / "collector").read_text())
 
     def test_a_load_passes_over_an_ingest_server_that_is_down(self):
         self.cluster.csv_rows("CREATE TABLE loaded (n int)")
@@ -78,6 +79,7 @@ class LongRunning(unittest.TestCase):
         cluster.tusk("security", "revoke", "--user", "kim")
         self.assertIn("revoked", cluster.refused("--conf", "kim.toml", "dfs", "-ls", "/"))
         self.assertIn("revoked", cluster.refused("dfs", "-ls", "/", user="kim"))
+        self.assertIn("revoked", cluster.refused("owned", "eve", "--give-to", "kim"))
         self.assertIn("may not", cluster.refused("owned", "kim", "--give-to", "eve", user="eve"))
         self.assertLessEqual({"flow\tnote", "sorted table\tkims", "directory\t/user/kim", "SQL object\t/user/tusk/warehouse/public/counted"},
                              set(cluster.tusk("owned", "kim").splitlines()))
