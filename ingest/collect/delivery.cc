@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "common/base/try.h"
+#include "dfs/protocol/restore_mark.h"
 
 namespace tusk::collect {
 
@@ -22,6 +23,7 @@ Result<bool> Delivery::Step() {
 }
 
 Result<bool> Delivery::Send(const Segment& segment) {
+  if (out_ == nullptr && warn_) TUSK_TRY(WarnOfRestore(segment));
   if (out_ == nullptr) TUSK_TRY(TakeOver(segment));
   if (out_ != nullptr) {
     if (out_->position() == segment.bytes && !segment.sealed) return false;
@@ -35,6 +37,25 @@ Result<bool> Delivery::Send(const Segment& segment) {
   }
   TUSK_TRY(spool_.Drop(segment));
   return true;
+}
+
+// The spool no longer has the segments that were delivered after the backup.
+Status Delivery::WarnOfRestore(const Segment& segment) {
+  const auto attributes = files_.GetXattrs("/", {});
+  if (attributes.status().code() == Code::kPermissionDenied) return OkStatus();
+  TUSK_TRY(attributes.status());
+  const auto mark = std::ranges::find(*attributes, dfs::kRestoreMark, &dfs::Xattr::name);
+  if (mark == attributes->end()) return OkStatus();
+  const std::string path = storage::JoinPath(spool_.folder(), "restored");
+  const auto known = storage::ReadFile(spool_.disk(), path);
+  if (known.ok() && *known == mark->value) return OkStatus();
+  if (segment.number > 1) {
+    warn_(NotFound("the cluster has been restored from a backup of " + mark->value.substr(0, mark->value.find('\n')) +
+                   " UTC, and lacks what was delivered between then and " + segment.target + "; load those records again"));
+  }
+  // On a full disk, it is sending that makes room.
+  const Status stored = storage::WriteFileAtomically(spool_.disk(), path, mark->value);
+  return stored.code() == Code::kNoSpace ? OkStatus() : stored;
 }
 
 // Opens the segment's file, unless it is complete.

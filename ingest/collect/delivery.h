@@ -19,7 +19,8 @@ namespace tusk::collect {
 class Delivery {
  public:
   // `table`: null if the flow has none.
-  Delivery(Spool& spool, dfs::FileSystem& files, TableDelivery* table = nullptr) : spool_(spool), files_(files), table_(table) {}
+  Delivery(Spool& spool, dfs::FileSystem& files, TableDelivery* table = nullptr, WarningHandler warn = {})
+      : spool_(spool), files_(files), table_(table), warn_(std::move(warn)) {}
 
   // Sends what the oldest segment has. False: there is nothing to do now. kLeaseConflict: its file is being recovered.
   Result<bool> Step();
@@ -27,6 +28,7 @@ class Delivery {
 
  private:
   Result<bool> Send(const Segment& segment);
+  Status WarnOfRestore(const Segment& segment);
   Status TakeOver(const Segment& segment);
   Status CheckSentBytes(const Segment& segment, uint64_t length);
   Status Copy(const Segment& segment);
@@ -34,6 +36,7 @@ class Delivery {
   Spool& spool_;
   dfs::FileSystem& files_;
   TableDelivery* const table_;
+  const WarningHandler warn_;
   std::unique_ptr<dfs::OutputStream> out_;  // of the oldest segment
   std::vector<std::byte> buffer_ = std::vector<std::byte>(256 << 10);
   uint64_t sent_bytes_ = 0;

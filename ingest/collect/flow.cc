@@ -111,10 +111,10 @@ void Flow::Take() {
 }
 
 void Flow::Send() {
+  const auto warn = [this](const Status& what) { ReportWarning(what); };
   std::optional<TableDelivery> table;
-  if (!options_.settings.table.empty())
-    table.emplace(options_.settings, *spool_, *options_.ingest, [this](const Status& what) { ReportWarning(what); });
-  Delivery delivery(*spool_, *files_, table ? &*table : nullptr);
+  if (!options_.settings.table.empty()) table.emplace(options_.settings, *spool_, *options_.ingest, warn);
+  Delivery delivery(*spool_, *files_, table ? &*table : nullptr, warn);
   TimePoint worked = Clock::System().Now();
   std::unique_lock lock(mutex_);
   while (!ended_) {

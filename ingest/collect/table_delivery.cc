@@ -36,7 +36,10 @@ Result<bool> TableDelivery::Step(const Segment& oldest) {
 
 Result<bool> TableDelivery::Send(const Segment& segment) {
   if (!place_) TUSK_TRY(Recall());
-  if (place_->segment != segment.target) place_ = {.segment = segment.target, .refused_bytes = place_->refused_bytes};
+  if (place_->segment != segment.target) {
+    TUSK_TRY(CheckLastStream());
+    place_ = {.segment = segment.target, .refused_bytes = place_->refused_bytes};
+  }
   if (place_->byte < segment.bytes) {
     const bool was_open = writer_ != nullptr;
     if (!was_open) TUSK_TRY(OpenStream());
@@ -54,6 +57,25 @@ Result<bool> TableDelivery::Send(const Segment& segment) {
   if (const Status ended = client_.Finalize(place_->stream).status(); ended.code() != Code::kNotFound) TUSK_TRY(ended);
   TUSK_TRY(spool_.Drop(segment));
   return true;
+}
+
+void TableDelivery::WarnOfLostRows(int64_t rows) const {
+  warn_(NotFound("the table " + flow_.table + " lacks the last " + std::to_string(rows) +
+                 " records that were delivered, as after a restore from a backup; load those records again"));
+}
+
+// The stream of a segment is finalized before the next segment is sent.
+Status TableDelivery::CheckLastStream() const {
+  if (place_->stream.empty()) return OkStatus();
+  const auto stream = client_.GetStream(place_->stream);
+  if (IsRetryable(stream.status().code())) return stream.status();
+  if (stream.ok() && stream->rows < place_->offset) WarnOfLostRows(place_->offset - stream->rows);
+  if (stream.status().code() == Code::kNotFound) {
+    warn_(NotFound("the last stream into " + flow_.table +
+                   " has expired, or its table was dropped or restored; after a restore, "
+                   "load the records since the backup again"));
+  }
+  return OkStatus();
 }
 
 Status TableDelivery::Recall() {
@@ -88,13 +110,14 @@ Status TableDelivery::OpenStream() {
   const bool is_gone =
       stream.status().code() == Code::kNotFound || (!is_of_table && stream.status().code() == Code::kPermissionDenied);
   if (!is_gone) TUSK_TRY(stream.status());
-  if (is_gone || !is_of_table || stream->is_finalized) {
+  if (is_gone || !is_of_table || stream->is_finalized || stream->rows < place_->offset) {
     TableProgress next = *place_;
     if (is_gone) {
       next.offset = std::min<int64_t>(next.offset, 0);
     } else if (!next.stream.empty()) {
       TUSK_ASSIGN(const int64_t rows, client_.Finalize(next.stream));
-      next.offset -= rows;
+      if (next.offset > rows) WarnOfLostRows(next.offset - rows);
+      next.offset = std::min<int64_t>(next.offset - rows, 0);
     }
     TUSK_ASSIGN(stream, client_.CreateStream(flow_.table, sql::WriteStream::Type::kCommitted));
     next.stream = stream->name;

@@ -28,6 +28,8 @@ class TableDelivery {
 
  private:
   Result<bool> Send(const Segment& segment);
+  void WarnOfLostRows(int64_t rows) const;
+  Status CheckLastStream() const;
   Status Recall();
   Status OpenStream();
   Status SendLines(const Segment& segment);

@@ -6,11 +6,14 @@
 #include <utility>
 
 #include "cluster/backup/full/transfer_job.h"
+#include "common/base/clock.h"
+#include "common/base/time_text.h"
 #include "common/base/try.h"
 #include "common/cli/progress.h"
 #include "common/storage/crc32c.h"
 #include "common/text/hex.h"
 #include "dfs/protocol/path.h"
+#include "dfs/protocol/restore_mark.h"
 #include "mapreduce/distcp/parallel.h"
 #include "mapreduce/protocol/settings.h"
 
@@ -228,6 +231,8 @@ Status RestoreAllFiles(const Context& context, BackupId id, Index index) {
   for (const dfs::UserQuota& user : tree.index().user_quotas)
     TUSK_TRY(files.SetUserQuota(user.user, user.names_quota, user.space_quota));
   TUSK_TRY(SetExtendedAttributes(files, root));
+  const std::string times = TimeText(id, "%F %T\n", true) + TimeText(Clock::System().WallMillis(), "%F %T\n", true);
+  TUSK_TRY(files.SetXattr("/", {dfs::kRestoreMark, times}, dfs::XattrWrite::kAny));
   TUSK_TRY(context.calls.RestoreInodes({static_cast<const dfs::FileStatus*>(&root), 1}));
   for (const std::string& of_jobs : {context.config.Get(mr::kStagingDir), context.config.Get(mr::kHistoryDir)}) {
     if (of_jobs.size() > 1) TUSK_TRY(files.Delete(aside + of_jobs, true, dfs::Trash::kSkip));

@@ -4,11 +4,15 @@ import json
 import tempfile
 import threading
 import unittest
+from pathlib import Path
 
 from local_cluster import BIN, SUBNET, CommandFailed, LocalCluster
+from postgres_server import PostgresServer
 from waiting import wait_until
 
-SERVICES = ("--secure", "--ingest", "--tablets", "--flows", "--no-console", "--set", "mapreduce.map_slots=4", "--set", "tablets.collect_interval=1s")
+SOURCE = f"{SUBNET}.200"
+SERVICES = ("--secure", "--ingest", "--tablets", "--flows", "--no-console", "--set", "mapreduce.map_slots=4", "--set", "tablets.collect_interval=1s",
+            "--set", f"sql.allowed_databases={SOURCE}")
 OTHER_SUBNET = f"127.0.{int(SUBNET.split('.')[2]) + 1}"
 DAYS = 31
 FLOW = f"""schedule = "0 0 * * *"
@@ -18,9 +22,10 @@ wait = ["/days/${{day}}"]
 [step.note]
 sql = "SELECT pg_sleep(0.3); INSERT INTO days VALUES (${{day}})"
 """
-TABLES = ["CREATE TABLE events (id bigint, note text, day date)", "CREATE TABLE days (day date)",
+TABLES = ["CREATE TABLE events (id bigint, note text, day date)", "CREATE TABLE days (day date)", "CREATE TABLE logged (line text)",
           "CREATE TABLE debits (id int, serial serial)", "CREATE TABLE credits (id int)", "GRANT SELECT ON credits TO ann",
           "CREATE TABLE lines (id bigint, note text, day date) WITH (location = '/lines', format = 'json')",
+          "CREATE MODEL line OPTIONS (model_type = 'linear_reg', input_label_cols = ['y']) AS SELECT x, 2 * x AS y FROM generate_series(1, 9) AS x",
           "CREATE MATERIALIZED VIEW total WITH (refresh = 'continuous') AS SELECT count(*), sum(id) FROM events"]
 
 
@@ -54,6 +59,20 @@ def attributes(cluster):
 
 def streamed(cluster, table):
     return sorted(json.loads(line)["id"] for line in cluster.tusk("dfs", "-cat", f"/out/{table}/rows/part-*").splitlines())
+
+
+def await_copied(cluster, count):
+    expected = [str(number + 1) for number in range(count)]
+    wait_until(lambda: cluster.csv_rows("TABLE copied ORDER BY id") == expected, "the subscription's rows", interval=0.5, retry_on=(CommandFailed,))
+
+
+def collect_line(cluster, directory):
+    """Returns the collector's warnings."""
+    (directory / "collect.toml").write_text(f'spool = "{directory}/spool"\n[flows.files]\nfiles = "{directory}/app.log"\nto = "/logs"\n'
+                                            f'[flows.rows]\nfiles = "{directory}/app.log"\ntable = "logged"\n')
+    with (directory / "app.log").open("a") as log:
+        log.write("a line\n")
+    return cluster.expect("tusk", "collect", directory / "collect.toml", "--once").stderr
 
 
 class LostCluster(unittest.TestCase):
@@ -98,10 +117,18 @@ class LostCluster(unittest.TestCase):
 
     def test_everything_is_back_and_the_pipelines_go_on(self):
         repository = self.enterContext(tempfile.TemporaryDirectory())
+        logs = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        source = self.enterContext(PostgresServer(SOURCE))
+        source.query("CREATE TABLE copied AS SELECT 1 AS id; GRANT SELECT ON copied TO writer; CREATE PUBLICATION numbers FOR TABLE copied")
         with LocalCluster(*SERVICES, nodes=2, masters=3) as old:
+            old.csv_rows(f"CREATE SUBSCRIPTION numbers CONNECTION '{source.connection}' PUBLICATION numbers")
             self.fill(old)
+            await_copied(old, 1)
             acknowledged = self.back_up_under_load(old, repository)
             before = attributes(old)
+            source.query("INSERT INTO copied VALUES (2)")
+            await_copied(old, 2)
+            self.assertNotIn("restore", collect_line(old, logs))
             old.kill("all")
         flags = (*SERVICES, "--set", f"isolation.read_paths={repository}")
         with LocalCluster("--for-restore", *flags, nodes=3, masters=3, subnet=OTHER_SUBNET) as new:
@@ -112,6 +139,11 @@ class LostCluster(unittest.TestCase):
             self.assertEqual(attributes(new), before)
             self.assertNotEqual(new.sql("ann", "SELECT count(*) FROM credits"), "0")
             self.assertIn("42501", new.psql("ann", "DELETE FROM credits").stderr)
+            self.assertEqual(new.csv_rows("SELECT round(predicted_y) FROM ML.PREDICT(MODEL line, (SELECT 50 AS x))"), ["100"])
+            warnings = collect_line(new, logs)
+            self.assertIn("has been restored from a backup", warnings)
+            self.assertRegex(warnings, "logged .*restore")
+            self.assertNotIn("restore", collect_line(new, logs))
             stored = {}
             for name, (write, read) in WRITERS.items():
                 count = len(read(new))
@@ -129,5 +161,8 @@ class LostCluster(unittest.TestCase):
             wait_until(lambda: new.csv_rows("TABLE total") == [f"{len(stored['events'])},{sum(stored['events'])}"], "the view")
             wait_until(lambda: new.csv_rows("SELECT count(DISTINCT day) FROM days") == [str(DAYS)], "the flow's runs", interval=0.5)
             self.assertEqual(new.csv_rows("SELECT count(*) FROM days"), [str(DAYS)])
+            source.query("INSERT INTO copied VALUES (3)")
+            new.csv_rows("ALTER SUBSCRIPTION numbers REFRESH PUBLICATION")
+            await_copied(new, 3)
             new.tusk("backups", "create", repository)
             new.tusk("backups", "verify", repository)
