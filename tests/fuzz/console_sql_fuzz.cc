@@ -19,7 +19,7 @@ std::vector<std::string> Seeds() {
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   using namespace tusk;  // NOLINT(google-build-using-namespace)
   const std::string_view script = fuzz::View(data, size);
-  const std::string shown = console::WithoutPasswords(script);
+  const std::string shown = sql::HidePasswords(script);
   CHECK(shown == script ? !sql::MayHavePassword(script) : shown.ends_with("<hidden>"));
   const auto statements = console::SplitScript(script);
   if (!statements.ok()) return 0;

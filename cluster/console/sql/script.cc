@@ -5,7 +5,6 @@
 #include "common/base/utf8.h"
 #include "common/text/ascii.h"
 #include "sqlgateway/tools/shell/script_scanner.h"
-#include "sqlgateway/values/protocol/hidden_passwords.h"
 
 namespace tusk::console {
 namespace {
@@ -20,31 +19,6 @@ size_t CountUtf16Units(std::string_view utf8, size_t max_characters = SIZE_MAX) 
     units += static_cast<unsigned char>(byte) >= 0xF0 ? 2 : 1;
   }
   return units;
-}
-
-// Finds PASSWORD 'x', password = x and IDENTIFIED BY 'x', also in statements that Tusk does not have. Returns the end of the keyword.
-size_t FindPasswordKeyword(std::string_view lower) {
-  size_t first = lower.npos;
-  for (const std::string_view word : {"password", "pwd", "secret", "identified by"}) {
-    for (size_t at = lower.find(word); at < first; at = lower.find(word, at + 1)) {
-      const std::string_view next = lower.substr(std::min(lower.find_first_not_of(" \t\r\n\"", at + word.size()), lower.size()));
-      const auto begins_value = [next](std::string_view start) { return next.starts_with(start); };
-      constexpr std::string_view kValueStarts[] = {"'", "=", "$", "e'", "u&'", "/*"};
-      if (std::ranges::any_of(kValueStarts, begins_value)) first = at + word.size();
-    }
-  }
-  return first;
-}
-
-// Finds the password of scheme://user:password@host. Returns the place of the colon before it.
-size_t FindUrlPassword(std::string_view script) {
-  for (size_t at = script.find("://"); at != script.npos; at = script.find("://", at + 3)) {
-    const std::string_view rest = script.substr(at + 3);
-    const std::string_view authority = rest.substr(0, rest.find_first_of("/' \n"));
-    if (const size_t user_end = authority.rfind('@'); user_end != script.npos && authority.find(':') < user_end)
-      return at + 3 + authority.find(':');
-  }
-  return script.npos;
 }
 
 }  // namespace
@@ -81,13 +55,6 @@ Result<std::vector<ScriptStatement>> SplitScript(std::string_view script) {
   }
   if (statements.empty()) return InvalidArgument("the script has no statement");
   return statements;
-}
-
-std::string WithoutPasswords(std::string_view script) {
-  const size_t end = std::min(FindPasswordKeyword(text::ToLower(script)), FindUrlPassword(script));
-  const std::string_view before = script.substr(0, end);
-  if (end == script.npos || sql::MayHavePassword(before)) return sql::HidePasswords(before);
-  return std::string(before) + " <hidden>";
 }
 
 std::string_view FirstBytes(std::string_view utf8, size_t max_bytes) {

@@ -26,9 +26,6 @@ struct ScriptStatement {
 // Splits as `tusk sql` does. Errors: kInvalidArgument for a backslash command, invalid text, and too many statements or none.
 Result<std::vector<ScriptStatement>> SplitScript(std::string_view script);
 
-// Returns the text up to the first value that may be a password, and "<hidden>" for the rest. The text need not be valid SQL.
-std::string WithoutPasswords(std::string_view script);
-
 // Returns at most so many bytes of valid UTF-8, without a part of a character.
 std::string_view FirstBytes(std::string_view utf8, size_t max_bytes);
 

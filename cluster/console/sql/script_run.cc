@@ -4,6 +4,7 @@
 
 #include "cluster/console/sql/script.h"
 #include "common/base/clock.h"
+#include "sqlgateway/values/protocol/hidden_passwords.h"
 
 namespace tusk::console {
 namespace {
@@ -19,7 +20,7 @@ double MillisecondsSince(std::chrono::steady_clock::time_point begin) {
 
 ScriptRun::ScriptRun(std::string user, std::string_view script, size_t statement_count)
     : user_(std::move(user)), statement_count_(statement_count), started_ms_(Clock::System().WallMillis()) {
-  const std::string shown = WithoutPasswords(script);
+  const std::string shown = sql::HidePasswords(script);
   has_password_ = shown != script;
   kept_script_ = FirstBytes(shown, kMaxKeptScriptBytes);
   is_script_complete_ = kept_script_ == script;

@@ -8,6 +8,7 @@
 #include "common/base/units.h"
 #include "common/text/hex.h"
 #include "sqlgateway/tools/shell/postgres_types.h"
+#include "sqlgateway/values/protocol/hidden_passwords.h"
 #include "sqlgateway/values/protocol/profile_notice.h"
 
 namespace tusk::console {
@@ -95,7 +96,7 @@ class ScriptRunner {
  private:
   void Begin(const ScriptStatement& statement) {
     now_.emplace().statement = &statement;
-    const std::string shown = WithoutPasswords(statement.sql);
+    const std::string shown = sql::HidePasswords(statement.sql);
     now_->outcome.fields = {{"sql", FirstBytes(shown, kMaxShownStatementBytes)},
                             {"offset", statement.offset},
                             {"state", "running"},

@@ -53,13 +53,41 @@ size_t FirstSecretValue(std::string_view text) {
   return std::string_view::npos;
 }
 
+// Finds PASSWORD 'x', password = x and IDENTIFIED BY 'x', also in statements that Tusk does not have. Returns the end of the keyword.
+size_t FindPasswordKeyword(std::string_view lower) {
+  size_t first = lower.npos;
+  for (const std::string_view word : {"password", "pwd", "secret", "identified by"}) {
+    for (size_t at = lower.find(word); at < first; at = lower.find(word, at + 1)) {
+      const std::string_view next = lower.substr(std::min(lower.find_first_not_of(" \t\r\n\"", at + word.size()), lower.size()));
+      const auto begins_value = [next](std::string_view start) { return next.starts_with(start); };
+      constexpr std::string_view kValueStarts[] = {"'", "=", "$", "e'", "u&'", "/*"};
+      if (std::ranges::any_of(kValueStarts, begins_value)) first = at + word.size();
+    }
+  }
+  return first;
+}
+
+// Finds the password of scheme://user:password@host. Returns the place of the colon before it.
+size_t FindUrlPassword(std::string_view script) {
+  for (size_t at = script.find("://"); at != script.npos; at = script.find("://", at + 3)) {
+    const std::string_view rest = script.substr(at + 3);
+    const std::string_view authority = rest.substr(0, rest.find_first_of("/' \n"));
+    if (const size_t user_end = authority.rfind('@'); user_end != script.npos && authority.find(':') < user_end)
+      return at + 3 + authority.find(':');
+  }
+  return script.npos;
+}
+
+size_t FindPassword(std::string_view text) { return std::min(FindPasswordKeyword(text::ToLower(text)), FindUrlPassword(text)); }
+
 }  // namespace
 
-bool MayHavePassword(std::string_view text) { return FirstSecretValue(text) != std::string_view::npos; }
+bool MayHavePassword(std::string_view text) { return std::min(FirstSecretValue(text), FindPassword(text)) != text.npos; }
 
 std::string HidePasswords(std::string_view text) {
-  const size_t value = FirstSecretValue(text);
-  return std::string(text.substr(0, value)) + (value == std::string_view::npos ? "" : "<hidden>");
+  const size_t value = FirstSecretValue(text), password = FindPassword(text);
+  if (value < password) return std::string(text.substr(0, value)) + "<hidden>";
+  return std::string(text.substr(0, password)) + (password == text.npos ? "" : " <hidden>");
 }
 
 }  // namespace tusk::sql

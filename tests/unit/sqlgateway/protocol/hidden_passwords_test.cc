@@ -17,6 +17,7 @@ TEST(HidePasswords, HidesThemHoweverTheyAreWritten) {
        {"create/* a /* b */ */-- c\nSubscription s connection $x$secret$x$", "ALTER SUBSCRIPTION s CONECTION E'secret",
         "CREATE SUBSCRIPTION s CONNECTION \"password=secret\"", "CREATE SUBSCRIPTION s CONNECTION mysql://u:secret@h",
         "CREATE SERVER s FOREIGN DATA WRAPPER w OPTIONS (password secret)",
+        "CREATE SUBSCRIBTION s CONNECTION 'host=h password=secret'", "CRATE SUBSCRIPTION s CONNECTION 'mysql://u:secret@h'",
         "SELECT '--'; CREATE USER MAPPING OPTIONS('secret')"}) {
     EXPECT_TRUE(MayHavePassword(text)) << text;
     EXPECT_EQ(HidePasswords(text).find("secret"), std::string::npos) << text;
