@@ -19,7 +19,7 @@ constexpr KnownOption kKnownOptions[] = {
     {"tcp_user_timeout", true, false}, {"sslrootcert", false, true},         {"sslcert", false, true},
     {"sslkey", false, true},           {"sslpassword", false, false},        {"sslcrl", false, false},
     {"passfile", false, false},        {"hostaddr", false, false},           {"gssencmode", false, false},
-    {"krbsrvname", false, false},
+    {"krbsrvname", false, false},      {kSearchPathOption, true, false},
 };
 
 constexpr std::string_view kSslModes[] = {"disable", "allow", "prefer", "require", "verify-ca", "verify-full"};
@@ -40,6 +40,10 @@ constexpr std::pair<std::string_view, std::string_view> kJdbcParameters[] = {
     {"verifyservercertificate=false", ""},
     {"allowpublickeyretrieval=true", ""},
     {"useunicode=true", ""},
+    {"stringtype=unspecified", ""},
+    {"tcpkeepalive=true", ""},
+    {"rewritebatchedinserts=true", ""},
+    {"rewritebatchedstatements=true", ""},
     {"characterencoding=utf8", ""},
     {"characterencoding=utf-8", ""},
     {"servertimezone=utc", ""},
@@ -47,6 +51,10 @@ constexpr std::pair<std::string_view, std::string_view> kJdbcParameters[] = {
     {"zerodatetimebehavior=converttonull", ""},
     {"zerodatetimebehavior=convert_to_null", ""},
 };
+
+bool IsTimeLimit(std::string_view value) {
+  return !value.empty() && value.size() <= 6 && std::ranges::all_of(value, text::IsDigit);
+}
 
 }  // namespace
 
@@ -61,6 +69,13 @@ Status SetAddressOption(Address& address, std::string_view name, std::string_vie
     return OkStatus();
   }
   if (option == "applicationname") option = "application_name";
+  if (option == "connecttimeout") {
+    if (!IsTimeLimit(value)) return InvalidArgument("connectTimeout must be a number of up to six digits");
+    // MySQL's driver counts milliseconds.
+    const int number = std::stoi(std::string(value));
+    return SetAddressOption(address, "connect_timeout",
+                            std::to_string(address.driver == Driver::kMysql ? (number + 999) / 1000 : number));
+  }
   const auto* const known = std::ranges::find(kKnownOptions, option, &KnownOption::name);
   if (known == std::end(kKnownOptions) || (address.driver == Driver::kMysql && !known->is_for_mysql)) {
     // What follows a password may be a part of it.
@@ -69,8 +84,7 @@ Status SetAddressOption(Address& address, std::string_view name, std::string_vie
   }
   if (option == "sslmode" && std::ranges::count(kSslModes, value) == 0)
     return InvalidArgument("sslmode must be disable, allow, prefer, require, verify-ca or verify-full");
-  if (option == "connect_timeout" && (value.empty() || value.size() > 6 || !std::ranges::all_of(value, text::IsDigit)))
-    return InvalidArgument("connect_timeout must be a number of seconds");
+  if (option == "connect_timeout" && !IsTimeLimit(value)) return InvalidArgument("connect_timeout must be a number of seconds");
   address.options[option] = value;
   return OkStatus();
 }

@@ -7,6 +7,9 @@
 
 namespace tusk::databases {
 
+// This parameter of JDBC is no keyword of libpq.
+inline constexpr const char* kSearchPathOption = "currentschema";
+
 // Stores the option under libpq's name for it. An unknown one is kInvalidArgument.
 Status SetAddressOption(Address& address, std::string_view name, std::string_view value);
 

@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <cstdlib>
 
 #include "common/base/try.h"
 #include "common/text/sql_quoting.h"
@@ -153,6 +154,22 @@ void MysqlConnection::RefuseLocalFiles() {
       nullptr);
 }
 
+// The session gets the present offset. In the server's zone itself, the hour in which the clocks go back would be ambiguous.
+Status MysqlConnection::UseServerClock() {
+  TUSK_TRY(Execute("SET time_zone = DEFAULT"));
+  TUSK_ASSIGN(const std::string minutes, Value("SELECT TIMESTAMPDIFF(MINUTE, UTC_TIMESTAMP(), NOW())"));
+  zone_minutes_ = static_cast<int>(std::strtol(minutes.c_str(), nullptr, 10));
+  const auto [hours, rest] = std::div(std::abs(zone_minutes_), 60);
+  const std::string zone =
+      (zone_minutes_ < 0 ? "-" : "+") + std::to_string(hours) + (rest < 10 ? ":0" : ":") + std::to_string(rest);
+  return Execute(FormatSql("SET time_zone = {}", TextArgument(zone)));
+}
+
+std::string MysqlConnection::TimestampLiteral(std::string_view utc) const {
+  if (zone_minutes_ == 0 || utc.starts_with("0000-00-00")) return Text(utc);
+  return FormatSql("(CAST({} AS DATETIME(6)) + INTERVAL {} MINUTE)", TextArgument(utc), zone_minutes_);
+}
+
 Status MysqlConnection::Failure() const {
   const unsigned error = mysql_errno(handle_.get());
   const bool is_lost =
@@ -171,6 +188,7 @@ std::string MysqlConnection::Text(std::string_view text) const {
 std::string MysqlConnection::Literal(const Column& column, std::string_view value) const {
   if (column.type == "bytea" && value.starts_with("\\x")) return "X" + Text(value.substr(2));
   if (column.type == "timestamp with time zone" && value.ends_with("+00")) value.remove_suffix(3);
+  if (column.source_type == "timestamp") return TimestampLiteral(value);
   // A number and a text would be compared as doubles.
   const bool is_number = (IsIntegerType(column.type) || column.type.starts_with("numeric")) && !value.empty() &&
                          value.find_first_not_of(".0123456789", value.starts_with('-') ? 1 : 0) == value.npos;
@@ -255,7 +273,11 @@ Status MysqlConnection::ReadRows(const Selection& selection, const RowHandler& t
   std::string list;
   std::vector<MysqlConversion> conversions;
   for (const Column& column : selection.columns) {
-    list += (list.empty() ? "" : ", ") + MysqlExpression(column, Name(column.name));
+    const SqlArgument name = NameArgument(column.name);
+    list += list.empty() ? "" : ", ";
+    list += zone_minutes_ != 0 && column.source_type == "timestamp"
+                ? FormatSql("coalesce(CONVERT_TZ({}, @@time_zone, '+00:00'), {})", name, name)
+                : MysqlExpression(column, name.sql());
     conversions.push_back(ChooseMysqlConversion(column));
   }
   TUSK_ASSIGN(const Reply reply, Send(SelectStatement(list.empty() ? "1" : list, selection)));

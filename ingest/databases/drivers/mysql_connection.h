@@ -33,6 +33,10 @@ class MysqlConnection final : public Connection {
   // The library's last error.
   Status Failure() const;
   void RefuseLocalFiles();
+  // Makes now() the server's local time, for its defaults, triggers and views. ReadRows and Literal still have UTC.
+  Status UseServerClock();
+  // Returns an expression for a TIMESTAMP column, of a time in UTC without an offset.
+  std::string TimestampLiteral(std::string_view utc) const;
 
  private:
   using Reply = std::unique_ptr<MYSQL_RES, decltype(&mysql_free_result)>;
@@ -43,6 +47,7 @@ class MysqlConnection final : public Connection {
 
   std::unique_ptr<MYSQL, decltype(&mysql_close)> handle_;
   uint64_t zero_dates_ = 0;
+  int zone_minutes_ = 0;
 };
 
 }  // namespace tusk::databases

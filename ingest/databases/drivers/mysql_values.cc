@@ -24,7 +24,7 @@ bool IsZeroDate(std::string_view value) {
 
 MysqlConversion ChooseMysqlConversion(const Column& column) {
   const std::string mapped = MapMysqlType(column.source_type);
-  if (mapped == "bytea") return MysqlConversion::kBytes;
+  if (mapped == "bytea" || column.type == "bytea") return MysqlConversion::kBytes;
   if (mapped == "real") return MysqlConversion::kFloat;
   if (column.type == "date") return MysqlConversion::kDate;
   if (column.type == "timestamp without time zone") return MysqlConversion::kTimestamp;

@@ -1,9 +1,12 @@
 #include "ingest/databases/drivers/postgres_connection.h"
 
+#include <algorithm>
 #include <cstdlib>
 
+#include "common/base/byte_codec.h"
 #include "common/base/try.h"
 #include "common/text/sql_template.h"
+#include "ingest/databases/drivers/address_options.h"
 #include "ingest/databases/drivers/type_mapping.h"
 
 namespace tusk::databases {
@@ -14,6 +17,7 @@ constexpr std::string_view kBinaryCopyHeader("PGCOPY\n\xFF\r\n\0\0\0\0\0\0\0\0\0
 
 pq::Parameters LibpqParameters(const Address& address) {
   std::map<std::string, std::string> parameters = address.options;
+  parameters.erase(kSearchPathOption);
   // With these keepalives, a peer that has vanished is noticed within a minute.
   parameters.insert({{"application_name", "tusk"},
                      {"connect_timeout", "30"},
@@ -39,6 +43,23 @@ std::string PostgresExpression(const Column& column) {
                      : FormatSql("{}::{}", name, RawSql(column.type));
 }
 
+// From PostgreSQL 17 on, the greatest and the least value of an interval's binary form mean infinity.
+Status CheckIntervalsAreFinite(const std::vector<Column>& columns, std::string_view tuple) {
+  constexpr std::string_view kGreatest("\0\0\0\x10\x7F\xFF\xFF\xFF\xFF\xFF\xFF\xFF\x7F\xFF\xFF\xFF\x7F\xFF\xFF\xFF", 20),
+      kLeast("\0\0\0\x10\x80\0\0\0\0\0\0\0\x80\0\0\0\x80\0\0\0", 20);
+  size_t at = sizeof(int16_t);
+  for (const Column& column : columns) {
+    if (at + sizeof(int32_t) > tuple.size()) return Corruption("PostgreSQL has sent a row with fewer columns");
+    const int32_t bytes = std::max(0, static_cast<int32_t>(BigEndian32(tuple.substr(at, sizeof(int32_t)))));
+    const std::string_view field = tuple.substr(at, sizeof(int32_t) + static_cast<size_t>(bytes));
+    at += field.size();
+    if (column.type.starts_with("interval") && std::min(field.find(kGreatest), field.find(kLeast)) != field.npos)
+      return FailedPrecondition("column \"" + column.name +
+                                "\" has an infinite interval, which Tusk cannot store; read the column as text");
+  }
+  return OkStatus();
+}
+
 std::string CopyOptions(CopyFormat format) { return format == CopyFormat::kBinary ? " (FORMAT binary)" : ""; }
 
 }  // namespace
@@ -50,7 +71,16 @@ Result<std::unique_ptr<PostgresConnection>> PostgresConnection::Open(const Addre
   TUSK_TRY(
       opened->Execute("SET TIME ZONE 'UTC'; SET DateStyle = 'ISO'; SET IntervalStyle = postgres; SET extra_float_digits = 3; "
                       "SET bytea_output = hex; SET standard_conforming_strings = on; SET array_nulls = on"));
+  if (address.options.contains(kSearchPathOption))
+    TUSK_TRY(opened->Execute(
+        FormatSql("SELECT set_config('search_path', {}, false)", SqlString(address.options.at(kSearchPathOption)))));
   return opened;
+}
+
+Status PostgresConnection::LiftTimeLimits() {
+  return Execute(
+      "SELECT set_config(name, '0', false) FROM unnest('{transaction_timeout, idle_session_timeout, "
+      "idle_in_transaction_session_timeout}'::text[]) AS name WHERE current_setting(name, true) <> '0'");
 }
 
 Status PostgresConnection::Failure() const {
@@ -93,7 +123,8 @@ Result<std::vector<TableName>> PostgresConnection::ListTables(const std::string&
 }
 
 Result<std::vector<Column>> PostgresConnection::DescribeColumns(const std::string& from) {
-  TUSK_ASSIGN(const Reply reply, Check(PQexec(handle(), ("SELECT * FROM " + from + " LIMIT 0").c_str())));
+  // With the condition, the plan opens no table, so a materialized view need not be populated.
+  TUSK_ASSIGN(const Reply reply, Check(PQexec(handle(), ("SELECT * FROM " + from + " WHERE false LIMIT 0").c_str())));
   std::string list;
   for (int i = 0; i < PQnfields(reply.get()); ++i) {
     list += std::string(i == 0 ? "" : ", ") + "format_type(" + std::to_string(PQftype(reply.get(), i)) + ", " +
@@ -148,6 +179,9 @@ Status PostgresConnection::ReadRows(const Selection& selection, const RowHandler
 }
 
 Status PostgresConnection::ReadCopy(const Selection& selection, const std::function<Status(std::string_view)>& take) {
+  const bool may_be_infinite =
+      PQserverVersion(handle()) >= kPostgres17 &&
+      std::ranges::any_of(selection.columns, [](const Column& column) { return column.type.starts_with("interval"); });
   bool is_first = true;
   return ReadMessages(selection, CopyFormat::kBinary, [&](std::span<char> message) {
     std::string_view tuple(message.data(), message.size());
@@ -155,7 +189,9 @@ Status PostgresConnection::ReadCopy(const Selection& selection, const std::funct
       if (!tuple.starts_with(kBinaryCopyHeader)) return Corruption(peer_ + " has sent an unknown header of binary COPY");
       tuple.remove_prefix(kBinaryCopyHeader.size());
     }
-    return tuple.empty() || tuple == kBinaryCopyTrailer ? OkStatus() : take(tuple);
+    if (tuple.empty() || tuple == kBinaryCopyTrailer) return OkStatus();
+    if (may_be_infinite) TUSK_TRY(CheckIntervalsAreFinite(selection.columns, tuple));
+    return take(tuple);
   });
 }
 

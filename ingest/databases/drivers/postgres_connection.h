@@ -11,6 +11,8 @@
 
 namespace tusk::databases {
 
+inline constexpr int kPostgres17 = 170000, kPostgres18 = 180000;
+
 class PostgresConnection final : public Connection {
  public:
   using Reply = pq::ResultPointer;
@@ -44,6 +46,8 @@ class PostgresConnection final : public Connection {
   Status Failure() const;
   // The SQLSTATE of the last result that Check has seen, or an empty text.
   const std::string& sqlstate() const { return sqlstate_; }
+  // Lets a transaction last and be idle for any time, as pg_dump does.
+  Status LiftTimeLimits();
 
  private:
   Status ReadMessages(const Selection& selection, CopyFormat format, const std::function<Status(std::span<char>)>& take);

@@ -2,10 +2,15 @@
 
 #include "common/base/try.h"
 #include "common/text/sql_template.h"
+#include "ingest/databases/drivers/mysql_connection.h"
 #include "ingest/databases/drivers/odbc_connection.h"
+#include "ingest/databases/drivers/postgres_connection.h"
 
 namespace tusk::databases {
 namespace {
+
+constexpr std::string_view kLockNotAvailable = "55P03";
+constexpr int kMaxLockAttempts = 10;
 
 // Planning a query locks its tables until the transaction ends.
 Status TouchTables(Connection& connection, const SnapshotRequest& request) {
@@ -14,37 +19,57 @@ Status TouchTables(Connection& connection, const SnapshotRequest& request) {
   return request.query.empty() ? OkStatus() : connection.Execute("SELECT 1 FROM " + request.query + " LIMIT 0");
 }
 
-Status BeginPostgresReader(Connection& reader, const std::string& exported, const SnapshotRequest& request) {
-  // A reader may be idle while the others read.
-  TUSK_TRY(reader.Execute("SET idle_in_transaction_session_timeout = 0; SET lock_timeout = '60s'"));
-  TUSK_TRY(reader.Execute("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"));
-  if (!exported.empty()) TUSK_TRY(reader.Execute(FormatSql("SET TRANSACTION SNAPSHOT {}", SqlString(exported))));
-  return TouchTables(reader, request);
+// Returns kAborted if the locks are not granted in time.
+Result<std::unique_ptr<Connection>> OpenPostgresReader(const Address& address, const std::string& exported,
+                                                       const SnapshotRequest& request, const char* lock_timeout) {
+  TUSK_ASSIGN(auto reader, PostgresConnection::Open(address));
+  TUSK_TRY(reader->LiftTimeLimits());
+  TUSK_TRY(reader->Execute(FormatSql("SET lock_timeout = {}", SqlString(lock_timeout))));
+  TUSK_TRY(reader->Execute("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"));
+  if (!exported.empty()) TUSK_TRY(reader->Execute(FormatSql("SET TRANSACTION SNAPSHOT {}", SqlString(exported))));
+  const Status touched = TouchTables(*reader, request);
+  if (reader->sqlstate() == kLockNotAvailable) return Aborted(touched.message());
+  TUSK_TRY(touched);
+  return std::unique_ptr<Connection>(std::move(reader));
 }
 
-Result<Snapshot> OpenPostgresSnapshot(const Address& address, const SnapshotRequest& request) {
-  std::unique_ptr<Connection> locker;
-  std::string exported = request.exported;
-  if (exported.empty()) {
-    // A snapshot from before a TRUNCATE or a rewrite sees no rows, so the locks are granted first, to another transaction.
-    TUSK_ASSIGN(locker, Connect(address));
-    TUSK_TRY(BeginPostgresReader(*locker, "", request));
-  }
+// A reader queues behind DDL that waits for one of our other connections. The server cannot see that deadlock.
+Result<Snapshot> OpenPostgresReaders(const Address& address, const SnapshotRequest& request, std::unique_ptr<Connection> locker) {
   Snapshot snapshot;
+  std::string exported = request.exported;
   for (int i = 0; i < request.readers; ++i) {
-    auto& reader = snapshot.readers.emplace_back();
-    if (i == 1 && locker != nullptr) {
-      reader.swap(locker);
-      TUSK_TRY(reader->Commit());
-    } else {
-      TUSK_ASSIGN(reader, Connect(address));
-    }
-    TUSK_TRY(BeginPostgresReader(*reader, exported, request));
+    TUSK_ASSIGN(snapshot.readers.emplace_back(),
+                OpenPostgresReader(address, exported, request, request.exported.empty() ? "1s" : "5s"));
+    locker.reset();
     if (exported.empty() && request.readers > 1) {
-      TUSK_ASSIGN(exported, reader->Value("SELECT pg_export_snapshot()"));
+      TUSK_ASSIGN(exported, snapshot.readers.back()->Value("SELECT pg_export_snapshot()"));
     }
   }
   return snapshot;
+}
+
+Result<Snapshot> OpenPostgresSnapshot(const Address& address, const SnapshotRequest& request) {
+  if (!request.exported.empty()) return OpenPostgresReaders(address, request, nullptr);
+  for (int attempt = 1;; ++attempt) {
+    // A snapshot from before a TRUNCATE or a rewrite sees no rows, so the locks are granted first, to another transaction.
+    TUSK_ASSIGN(auto locker, OpenPostgresReader(address, "", request, "60s"));
+    Result<Snapshot> snapshot = OpenPostgresReaders(address, request, std::move(locker));
+    if (snapshot.status().code() != Code::kAborted || attempt == kMaxLockAttempts) return snapshot;
+  }
+}
+
+Result<std::unique_ptr<MysqlConnection>> OpenMysqlReader(const Address& address, const SnapshotRequest& request) {
+  TUSK_ASSIGN(auto reader, MysqlConnection::Open(address));
+  TUSK_TRY(reader->Execute("SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ"));
+  for (const TableName& table : request.tables) {
+    TUSK_ASSIGN(
+        const std::string kind,
+        reader->Value(FormatSql("SELECT table_type FROM information_schema.tables WHERE table_name = {} AND table_schema = {}",
+                                reader->TextArgument(table.name),
+                                table.schema.empty() ? RawSql("DATABASE()") : reader->TextArgument(table.schema))));
+    if (kind == "VIEW") TUSK_TRY(reader->UseServerClock());
+  }
+  return reader;
 }
 
 Status LockMysqlTables(Connection& locker, const SnapshotRequest& request) {
@@ -76,8 +101,7 @@ Result<Snapshot> OpenMysqlSnapshot(const Address& address, const SnapshotRequest
   if (wanted < request.readers)
     snapshot.notes.emplace_back("one connection reads, because MySQL cannot share the snapshot of a query");
   for (int i = 0; i < wanted; ++i) {
-    TUSK_ASSIGN(snapshot.readers.emplace_back(), Connect(address));
-    TUSK_TRY(snapshot.readers.back()->Execute("SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ"));
+    TUSK_ASSIGN(snapshot.readers.emplace_back(), OpenMysqlReader(address, request));
   }
   Connection& first = *snapshot.readers[0];
   TUSK_TRY(TouchTables(first, request));

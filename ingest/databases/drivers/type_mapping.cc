@@ -85,6 +85,7 @@ bool FitsTime(const std::string& base, std::string_view value) {
 
 bool FitsScalar(const std::string& type, const std::string& base, std::string_view value) {
   if (base == "numeric") return FitsNumeric(NumericDigits(type).value_or(kPlainNumeric), value);
+  if (base == "interval") return !value.ends_with("infinity");
   if (base == "date" || base.starts_with("time")) return FitsTime(base, value);
   return value.find('\0') == value.npos && IsUtf8(value);
 }

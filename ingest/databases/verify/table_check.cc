@@ -74,9 +74,13 @@ Result<ColumnPlan> PlanColumns(Connection& source, Connection& gateway, const Ta
     list += (list.empty() ? "" : ", ") + (is_mysql ? MysqlText(name, column) : PostgresText(name, column, *copy, check)) +
             " AS " + alias;
     // MySQL's hex() and concat() return NULL for a result above max_allowed_packet, so bytes are read as they are.
-    const bool is_blob = is_mysql && column.type == "bytea";
+    const bool is_blob = is_mysql && (column.type == "bytea" || copy->type == "bytea");
+    const bool is_stamp = is_mysql && column.source_type == "timestamp";
     plan.source.columns.push_back(is_odbc ? Column{column.name, is_text ? "text" : column.type, column.source_type}
-                                          : Column{alias, "text", is_blob ? "blob" : "text"});
+                                          : Column{alias, "text",
+                                                   is_blob    ? "blob"
+                                                   : is_stamp ? "timestamp"
+                                                              : "text"});
     plan.copy.columns.push_back(*copy);
     plan.names.names.push_back(column.name);
     plan.source_forms.push_back(is_mysql && column.type == "real" ? ValueForm::kDouble : ValueFormOf(column.type));

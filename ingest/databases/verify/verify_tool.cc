@@ -69,10 +69,13 @@ Status LimitToPublished(Connection& source, const std::vector<std::string>& publ
       "published",
       RawSql(names), SqlString(check.source.schema), SqlString(check.source.name));
   TUSK_ASSIGN(check.where, source.Value("SELECT string_agg(coalesce(p->>'rowfilter', 'true'), ' OR ') FROM " + published));
-  TUSK_ASSIGN(check.skipped_columns, source.Values("SELECT attname FROM pg_attribute WHERE attrelid = " + oid +
-                                                   " AND attnum > 0 AND (attgenerated <> '' OR NOT (SELECT "
-                                                   "bool_or(p->'attnames' ? attname) FROM " +
-                                                   published + "))"));
+  TUSK_ASSIGN(
+      check.skipped_columns,
+      source.Values(
+          "SELECT attname FROM pg_attribute WHERE attrelid = " + oid +
+          " AND attnum > 0 AND (attgenerated <> '' AND current_setting('server_version_num')::int < 180000 OR NOT (SELECT "
+          "bool_or(p->'attnames' ? attname) FROM " +
+          published + "))"));
   TUSK_ASSIGN(const std::string kind, source.Value("SELECT relkind FROM pg_class WHERE oid = " + oid));
   check.is_only = kind != "p";
   return OkStatus();

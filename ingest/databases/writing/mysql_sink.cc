@@ -101,6 +101,7 @@ class MysqlSink final : public Sink {
     TUSK_TRY(connection_->Execute(
         "SET SESSION sql_mode = 'STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO,NO_ENGINE_SUBSTITUTION', sql_notes = 1, "
         "foreign_key_checks = 1, unique_checks = 1, sql_safe_updates = 0"));
+    TUSK_TRY(connection_->UseServerClock());
     // At this level, the UPDATE of an upsert also locks the keys that it does not find.
     TUSK_TRY(connection_->Execute("SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ"));
     const bool is_staged = plan.mode != WriteMode::kInsert;
@@ -128,6 +129,8 @@ class MysqlSink final : public Sink {
         statement_ += *value;
       } else if (column.kind == ValueKind::kFloat && !column.scale) {
         statement_ += connection_->Text(WidenedFloat(*value));
+      } else if (column.type.starts_with("timestamp")) {
+        statement_ += connection_->TimestampLiteral(*value);
       } else if (column.kind == ValueKind::kBinary) {
         statement_.append("X'").append(value->substr(2)) += '\'';
       } else {

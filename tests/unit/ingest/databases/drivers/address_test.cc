@@ -25,6 +25,11 @@ TEST(Address, HasTheSamePartsInEverySpelling) {
   EXPECT_EQ(ParseAddress("jdbc:mysql://db/d?verifyServerCertificate=true&useSSL=true")->options.at("sslmode"), "verify-full");
 }
 
+TEST(Address, HasTheTimeLimitOfJdbcInTheUnitOfItsDriver) {
+  EXPECT_EQ(ParseAddress("jdbc:postgresql://db/d?connectTimeout=10&tcpKeepAlive=true")->options.at("connect_timeout"), "10");
+  EXPECT_EQ(ParseAddress("jdbc:mysql://db/d?connectTimeout=1500")->options.at("connect_timeout"), "2");
+}
+
 TEST(Address, OfOdbcHasBraces) {
   const auto address = ParseAddress("jdbc:odbc:dsn=shop;UID=ann;PWD={a;}}b};Fetch=10;");
   ASSERT_TRUE(address.ok()) << address.status();
