@@ -7,6 +7,7 @@
 #include "common/text/ascii.h"
 #include "common/text/sql_template.h"
 #include "ingest/databases/drivers/snapshot.h"
+#include "ingest/databases/foreign/conditions.h"
 #include "sqlgateway/values/protocol/copy_format.h"
 #include "sqlgateway/values/protocol/sql_error.h"
 
@@ -61,6 +62,7 @@ Result<Selection> SelectionOf(Connection& source, const ForeignRequest& request)
     // A text can hold what the mapped type cannot, such as 0000-00-00. PostgreSQL's values are never lost on their way.
     if (wanted.second == "text" && source.driver() != Driver::kPostgres) selection.columns.back().type = "text";
   }
+  selection.where = ConditionAtSource(source, request, selection.columns);
   return selection;
 }
 

@@ -100,6 +100,6 @@ if(TUSK_HAS_SQL)
       virtual_tables.cc
       zorder.cc
       ${orc_source}
-    ALONE interval_correlation.cc key_conditions.cc volatile_filters.cc
+    ALONE column_conditions.cc interval_correlation.cc key_conditions.cc volatile_filters.cc
     DEPS ${orc_library} tusk::common_avro tusk::common_base tusk::common_json tusk::dfs_client tusk::sqlgateway_dialect tusk::sqlgateway_files tusk::sqlgateway_hive_functions tusk::sqlgateway_learning PkgConfig::zlib tusk::sqlgateway_protocol tusk::sqlgateway_strings tusk::sqlgateway_tables tusk::sqlgateway_times tusk::sqlgateway_types tusk_duckdb)
 endif()

@@ -1,5 +1,6 @@
 #include "sqlgateway/execution/engine/copy_scan.h"
 
+#include <algorithm>
 #include <cstdlib>
 #include <mutex>
 #include <utility>
@@ -10,6 +11,7 @@
 #include <duckdb/main/extension/extension_loader.hpp>
 #include "common/base/try.h"
 #include "sqlgateway/execution/engine/codecs.h"
+#include "sqlgateway/execution/engine/column_conditions.h"
 #include "sqlgateway/execution/engine/key_conditions.h"
 #include "sqlgateway/execution/engine/scalar_functions.h"
 #include "sqlgateway/values/protocol/copy_fields.h"
@@ -178,6 +180,7 @@ struct ForeignScanBind final : duckdb::TableFunctionData {
 
   std::shared_ptr<const ForeignRows> rows;
   KeyRanges keys = KeyRanges(1);
+  std::vector<ColumnCondition> conditions;
 };
 
 duckdb::unique_ptr<duckdb::FunctionData> BindForeignScan(duckdb::ClientContext& client, duckdb::TableFunctionBindInput& input,
@@ -195,9 +198,10 @@ duckdb::unique_ptr<duckdb::FunctionData> BindForeignScan(duckdb::ClientContext& 
   return bind;
 }
 
-void PushDownKeyConditions(duckdb::ClientContext&, duckdb::LogicalGet& scan, duckdb::FunctionData* data,
-                           duckdb::vector<duckdb::unique_ptr<duckdb::Expression>>& conditions) {
+void PushDownForeignConditions(duckdb::ClientContext&, duckdb::LogicalGet& scan, duckdb::FunctionData* data,
+                               duckdb::vector<duckdb::unique_ptr<duckdb::Expression>>& conditions) {
   ForeignScanBind& bind = data->Cast<ForeignScanBind>();
+  for (const auto& condition : conditions) AddColumnConditions(*condition, scan, &bind.conditions);
   if (bind.rows->key_columns.empty()) return;
   for (const auto& condition : conditions) bind.keys = NarrowKeys(bind.keys, *condition, scan, bind.rows->key_columns);
 }
@@ -206,7 +210,13 @@ void PushDownKeyConditions(duckdb::ClientContext&, duckdb::LogicalGet& scan, duc
 duckdb::unique_ptr<duckdb::GlobalTableFunctionState> BeginForeignScan(duckdb::ClientContext&,
                                                                       duckdb::TableFunctionInitInput& input) {
   const ForeignScanBind& bind = input.bind_data->Cast<ForeignScanBind>();
-  Result<CopySource> source = bind.rows->open({input.column_ids.begin(), input.column_ids.end()}, bind.keys);
+  const std::vector<size_t> columns(input.column_ids.begin(), input.column_ids.end());
+  WantedRows wanted{bind.keys};
+  for (ColumnCondition condition : bind.conditions) {
+    condition.column = static_cast<size_t>(std::ranges::find(columns, condition.column) - columns.begin());
+    if (condition.column < columns.size()) wanted.conditions.push_back(std::move(condition));
+  }
+  Result<CopySource> source = bind.rows->open(columns, wanted);
   if (!source.ok()) Raise(source.status());
   return duckdb::make_uniq<CopyInput>(std::move(*source));
 }
@@ -218,7 +228,7 @@ void AddForeignScan(duckdb::DatabaseInstance& database, std::function<std::share
                                  BindForeignScan, BeginForeignScan, BeginCopyThread);
   function.get_partition_data = CopyScanPartition;
   function.projection_pushdown = true;
-  function.pushdown_complex_filter = PushDownKeyConditions;
+  function.pushdown_complex_filter = PushDownForeignConditions;
   function.verify_serialization = false;
   const auto info = duckdb::make_shared_ptr<ForeignScanInfo>();
   info->find = std::move(find);

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "sqlgateway/values/protocol/column_condition.h"
 #include "sqlgateway/values/protocol/copy_format.h"
 #include "sqlgateway/values/types/type.h"
 
@@ -28,11 +29,17 @@ struct CopySource {
 // Each range has its first key, and the key after its last one, which is empty if there is no bound. They may overlap.
 using KeyRanges = std::vector<std::pair<std::string, std::string>>;
 
+// A scan may leave out the rows that are outside `keys`, or that fail a condition.
+struct WantedRows {
+  KeyRanges keys = KeyRanges(1);
+  std::vector<ColumnCondition> conditions{};
+};
+
 // A table of another database, which a query may scan any number of times. Its column i is named c<i>.
 struct ForeignRows {
   std::vector<types::Type> types{};
-  // Begins a scan of these columns, of which there is at least one. Rows outside `keys` may be left out. Any thread calls it.
-  std::function<Result<CopySource>(const std::vector<size_t>& columns, const KeyRanges& keys)> open{};
+  // Begins a scan of these columns, of which there is at least one. Any thread calls it.
+  std::function<Result<CopySource>(const std::vector<size_t>& columns, const WantedRows& wanted)> open{};
   // The columns of the types text and bytea whose value is the row's key.
   std::vector<size_t> key_columns{};
 };

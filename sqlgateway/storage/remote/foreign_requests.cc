@@ -23,6 +23,24 @@ void TakePairs(ByteReader& in, std::vector<Pair>* pairs) {
   }
 }
 
+void PutCondition(const ColumnCondition& condition, ByteWriter& out) {
+  out.Number(condition.column);
+  out.Number(static_cast<uint64_t>(condition.kind));
+  out.Number(condition.values.size());
+  for (const std::string& value : condition.values) out.Text(value);
+}
+
+bool TakeConditions(ByteReader& in, ForeignRequest* request) {
+  for (uint64_t left = in.Number(); left > 0 && in.ok(); --left) {
+    const uint64_t column = in.Number(), kind = in.Number();
+    if (column >= request->columns.size() || kind > static_cast<uint64_t>(ColumnCondition::Kind::kAtLeast)) return false;
+    request->conditions.push_back({column, static_cast<ColumnCondition::Kind>(kind)});
+    for (uint64_t values = in.Number(); values > 0 && in.ok(); --values)
+      request->conditions.back().values.emplace_back(in.Text());
+  }
+  return true;
+}
+
 }  // namespace
 
 std::string EncodeForeignRequest(const ForeignRequest& request) {
@@ -34,6 +52,8 @@ std::string EncodeForeignRequest(const ForeignRequest& request) {
   for (const OptionList* list : {&request.login.server_options, &request.login.mapping_options, &request.columns})
     PutPairs(*list, out);
   PutPairs(request.tables, out);
+  out.Number(request.conditions.size());
+  for (const ColumnCondition& condition : request.conditions) PutCondition(condition, out);
   return out.Take();
 }
 
@@ -46,7 +66,7 @@ Result<ForeignRequest> DecodeForeignRequest(std::string_view bytes) {
     *text = in.Text();
   for (OptionList* list : {&request.login.server_options, &request.login.mapping_options, &request.columns}) TakePairs(in, list);
   TakePairs(in, &request.tables);
-  if (!in.AtEnd() || action > static_cast<uint64_t>(ForeignRequest::Action::kCommit))
+  if (!TakeConditions(in, &request) || !in.AtEnd() || action > static_cast<uint64_t>(ForeignRequest::Action::kCommit))
     return Corruption("a request of the SQL worker cannot be read");
   return request;
 }

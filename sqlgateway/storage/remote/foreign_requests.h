@@ -10,6 +10,7 @@
 
 #include "common/base/result.h"
 #include "sqlgateway/storage/remote/remote_catalog.h"
+#include "sqlgateway/values/protocol/column_condition.h"
 
 namespace tusk::sql::remote {
 
@@ -58,6 +59,7 @@ struct ForeignRequest {
   std::vector<ForeignTableName> tables{};
   // The names at the source, and the declared types as format_type writes them.
   OptionList columns{};
+  std::vector<ColumnCondition> conditions{};
 };
 
 std::string EncodeForeignRequest(const ForeignRequest& request);

@@ -113,10 +113,11 @@ engine::ForeignRows ForeignScans::RowsOf(const catalog::Relation& table, const O
   if (!connection) connection = std::make_shared<Connection>(context_);
   connection->Expect(opened.request.table);
   const auto open = [connection, opened, table](const std::vector<size_t>& columns,
-                                                const engine::KeyRanges&) -> Result<engine::CopySource> {
+                                                const engine::WantedRows& wanted) -> Result<engine::CopySource> {
     engine::CopySource source = SourceOfColumns(table, opened, columns);
     remote::ForeignRequest request{remote::ForeignRequest::Action::kRead, opened.request.login, opened.request.table};
     for (const size_t column : columns) request.columns.push_back(opened.request.columns.at(column));
+    request.conditions = wanted.conditions;
     TUSK_ASSIGN(const auto scan, connection->Begin(std::move(request)));
     source.format.kind = scan->format;
     source.next = [connection, scan] { return warehouse::OrThrow(connection->Next(scan)); };

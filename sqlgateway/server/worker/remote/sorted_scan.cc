@@ -77,9 +77,9 @@ Result<engine::ForeignRows> SortedScans::RowsOf(const catalog::Relation& table, 
   if (!connector_) connector_ = std::make_shared<Connector>(context_);
   TUSK_TRY(connector_->Expect(opened.request.table.name));
   rows.open = [connector = connector_, opened, table, layout](const std::vector<size_t>& columns,
-                                                              const engine::KeyRanges& keys) -> Result<engine::CopySource> {
+                                                              const engine::WantedRows& wanted) -> Result<engine::CopySource> {
     engine::CopySource source = SourceOfColumns(table, opened, columns);
-    remote::SortedScan scan{.table = opened.request.table.name, .layout = layout, .ranges = keys};
+    remote::SortedScan scan{.table = opened.request.table.name, .layout = layout, .ranges = wanted.keys};
     for (const size_t column : columns) scan.columns.push_back(opened.request.columns.at(column));
     source.next = [connector, scan]() mutable { return warehouse::OrThrow(connector->Next(&scan)); };
     return source;

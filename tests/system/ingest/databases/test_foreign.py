@@ -340,6 +340,18 @@ class Foreign(unittest.TestCase):
             self.assertIn(part, dump)
         self.assertNotIn("CREATE FOREIGN DATA WRAPPER", dump)
 
+    def test_conditions_are_applied_at_the_source_with_the_same_answers(self):
+        self.link("""CREATE TABLE asked AS SELECT i AS id, (i / 4.0)::numeric(9,2) AS price, date '2026-01-01' + i AS day, to_timestamp(i * 3600) AS at,
+            md5(i::text)::uuid AS tag, 'n' || i AS name FROM generate_series(0, 99) i; CREATE VIEW guarded AS SELECT *, 1 / id AS guard FROM asked;
+            CREATE MATERIALIZED VIEW unfilled AS TABLE asked WITH NO DATA""", "asked", "guarded", "unfilled")
+        # The source fails if it has to send the row 0.
+        for condition in ("id = 7", "id IN (3, 9)", "5 < id AND id <= 8", "price BETWEEN 1 AND 2.25", "day >= '2026-04-01'", "at > '1970-01-05 03:00+02'",
+                          "tag = 'c4ca4238a0b923820dcc509a6f75849b'", "name = 'n5'"):
+            self.assert_as_at_source(f"SELECT id, guard FROM guarded WHERE {condition} ORDER BY 1")
+        for condition in "id < 2 OR name = 'n7'", "price < 0.251", "day < 'infinity'", "name > 'n90'", "id IN (1, NULL)", "id NOT IN (1, 2)", "day > '0044-03-15 BC'":
+            self.assert_as_at_source(f"SELECT sum(id) FROM asked WHERE {condition}")
+        self.assert_as_at_source("WITH a AS NOT MATERIALIZED (TABLE asked) SELECT x.id, y.id, (SELECT count(*) FROM a) FROM a x LEFT JOIN a y ON y.id = 2 AND x.id = 1 WHERE x.id < 3 ORDER BY 1")
+
     def test_mariadb_is_read_and_written(self):
         mariadb = self.enterContext(MariadbServer(MARIADB))
         mariadb.query("""SET sql_mode = ''; CREATE TABLE item (id bigint unsigned PRIMARY KEY, Name varchar(5), day date, kind enum('a', 'b'), data blob);
@@ -356,6 +368,11 @@ class Foreign(unittest.TestCase):
         self.rows("INSERT INTO shop.item SELECT 1, \"Name\", '2026-01-02', kind, data FROM shop.item")
         self.assertEqual(mariadb.query("SELECT id, hex(name), day, kind, hex(data) FROM item ORDER BY id"),
                          ["1|C3A409|2026-01-02|b|00FF", "18446744073709551615|C3A409|0000-00-00|b|00FF"])
+        mariadb.query("""CREATE TABLE report (id int, at timestamp(1) NULL, made datetime DEFAULT now()); INSERT INTO report (id, at) VALUES (1, '2026-01-02 09:00:00.5');
+            CREATE VIEW recent AS SELECT id, at FROM report WHERE made BETWEEN now() - INTERVAL 1 HOUR AND now()""")
+        self.rows("IMPORT FOREIGN SCHEMA shop LIMIT TO (report, recent) FROM SERVER maria INTO shop", "INSERT INTO shop.report (id, at) SELECT 2, at FROM shop.recent WHERE id = 1")
+        self.assertEqual(mariadb.query("SELECT at FROM recent"), ["2026-01-02 09:00:00.5"] * 2)
+        self.assertEqual(self.rows("SELECT at FROM shop.recent"), ["2026-01-02 00:00:00.5+00"] * 2)
 
     def test_odbc_reaches_only_listed_data_sources(self):
         self.source.query("CREATE SCHEMA far_odbc; CREATE TABLE far_odbc.priced AS SELECT 1 AS id, 1.50::numeric(10,2) AS price, 'ä'::text AS name")
