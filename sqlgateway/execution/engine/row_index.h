@@ -1,6 +1,6 @@
 // A local copy of rows, from which those with given hashes are fetched without a scan.
 //
-// The rows are sorted by their hashes, and spill to disk like any intermediate result. Only one hash per 2,048 rows always stays
+// The rows are sorted by their hashes, and spill to disk like any intermediate result. Only two bytes per row always stay
 // in memory.
 // Errors: as in engine.h. Thread: that of the engine. Owner: it must not outlive the engine that has made it.
 #pragma once

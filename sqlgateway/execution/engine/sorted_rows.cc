@@ -16,20 +16,45 @@ bool IsHiddenRow(const tables::RowRanges& hidden, uint64_t row) {
   return range != hidden.end() && range->begin <= row;
 }
 
+// A Bloom filter with two bytes for each row, and four bits of one word for each hash.
+class RowHashFilter {
+ public:
+  explicit RowHashFilter(size_t rows) : words_(rows / 4 + 1) {}
+  void Add(uint64_t hash) { words_[WordOf(hash)] |= BitsOf(hash); }
+  bool MayHave(uint64_t hash) const { return (words_[WordOf(hash)] & BitsOf(hash)) == BitsOf(hash); }
+
+ private:
+  size_t WordOf(uint64_t hash) const { return (hash >> 24) % words_.size(); }
+  static uint64_t BitsOf(uint64_t hash) {
+    uint64_t bits = 0;
+    for (int shift = 0; shift < 24; shift += 6) bits |= uint64_t{1} << (hash >> shift & 63);
+    return bits;
+  }
+
+  std::vector<uint64_t> words_;
+};
+
 class SortedRows final : public RowIndex {
  public:
   SortedRows(duckdb::Connection& connection, std::unique_ptr<duckdb::ColumnDataCollection> rows)
-      : connection_(connection), rows_(std::move(rows)) {
+      : connection_(connection), rows_(std::move(rows)), filter_(rows_ ? rows_->Count() : 0) {
     if (!rows_) return;
     Cursor cursor(*rows_);
-    for (size_t i = 0; i < rows_->ChunkCount(); ++i) last_hashes_.push_back(cursor.MoveTo(i).back());
+    for (size_t i = 0; i < rows_->ChunkCount(); ++i) {
+      const std::span<const uint64_t> hashes = cursor.MoveTo(i);
+      last_hashes_.push_back(hashes.back());
+      for (const uint64_t hash : hashes) filter_.Add(hash);
+    }
   }
 
   Status CopyMatches(std::span<const uint64_t> hashes, const tables::RowRanges& hidden, const std::string& table) override {
-    if (!rows_) return OkStatus();
+    // A key is in one of a table's many files, and the others must not be read back from the disk for it.
+    std::vector<uint64_t> likely(hashes.begin(), hashes.end());
+    std::erase_if(likely, [this](uint64_t hash) { return !filter_.MayHave(hash); });
+    if (likely.empty()) return OkStatus();
     const auto copy = [&] {
       duckdb::Appender appender(connection_, duckdb::Identifier("temp"), duckdb::Identifier("main"), duckdb::Identifier(table));
-      AppendMatches(hashes, hidden, appender);
+      AppendMatches(likely, hidden, appender);
       appender.Close();
       return true;
     };
@@ -88,6 +113,7 @@ class SortedRows final : public RowIndex {
   duckdb::Connection& connection_;
   // It is null if there are no rows.
   const std::unique_ptr<duckdb::ColumnDataCollection> rows_;
+  RowHashFilter filter_;
   std::vector<uint64_t> last_hashes_;
 };
 
