@@ -165,4 +165,21 @@ Status InvalidateDependencyIndex(NameResolver& names) {
   return exists ? index.SetComplete(false) : OkStatus();
 }
 
+Status MarkIfDependent(Context& context, const dialect::Name& table, const tables::Metadata& metadata) {
+  if (!RefersToOthers(metadata)) return OkStatus();
+  const std::string name = std::string(catalog::kDependentFile) + table.name;
+  if (!catalog::IsFileOf(catalog::kDependentFile, name))
+    return Refuse("42622", "the name \"" + table.name + "\" is too long for a table that refers to other objects");
+  TUSK_ASSIGN(const auto marker, context.names.Find({table.schema, name}));
+  if (marker) return OkStatus();
+  context.transaction.Add(
+      {NameChange::Kind::kDefine, table.schema, name, "", "", catalog::ToJson({.kind = catalog::Definition::Kind::kMarker})});
+  // The owner must be able to rename the marker, also if a superuser has altered the table.
+  TUSK_ASSIGN(const auto relation, context.names.Find(table));
+  if (!relation || relation->owner == context.user) return OkStatus();
+  context.transaction.Add(
+      {PrivilegeChange::Kind::kOwner, table.schema, name, "", relation->owner, 0, catalog::ObjectType::kDefinition});
+  return OkStatus();
+}
+
 }  // namespace tusk::sql::warehouse

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "sqlgateway/execution/warehouse/name_resolver.h"
+#include "sqlgateway/execution/warehouse/context.h"
 
 namespace tusk::sql::warehouse {
 
@@ -24,5 +24,8 @@ Status IndexObjects(NameResolver& names, const std::set<dialect::Name>& objects)
 // Compares the index with the whole catalog, unless it is complete.
 Status CompleteDependencyIndex(NameResolver& names);
 Status InvalidateDependencyIndex(NameResolver& names);
+
+// Gives the table a marker if it refers to other objects, so that DependentsOf finds it without an index.
+Status MarkIfDependent(Context& context, const dialect::Name& table, const tables::Metadata& metadata);
 
 }  // namespace tusk::sql::warehouse

@@ -92,4 +92,32 @@ Result<std::optional<std::string>> RebaseDefinition(Context& context, const Name
   return std::optional(catalog::ToJson(definition));
 }
 
+NameChange Redefinition(const catalog::Relation& file, const catalog::Definition& definition, const dialect::Name& followed) {
+  return {NameChange::Kind::kDefine,   file.schema, file.name, followed.schema, followed.name,
+          catalog::ToJson(definition), true,        file.oid};
+}
+
+bool ReadsColumn(const dialect::Reference& reference, const std::string& column) {
+  return reference.all_columns || reference.columns.contains(column);
+}
+
+std::optional<std::string> FormerColumns(const dialect::Reference& reference, const std::vector<std::string>& before,
+                                         const std::vector<std::string>& after, bool have_moved) {
+  std::string list;
+  bool differs = have_moved;
+  for (size_t i = 0; i < after.size(); ++i) {
+    const bool is_read = i < before.size() && ReadsColumn(reference, before[i]);
+    const bool is_new_name = i >= before.size() || before[i] != after[i];
+    differs |= is_new_name && (is_read || ReadsColumn(reference, after[i]));
+    if (!is_read) continue;
+    list += list.empty() ? "" : ", ";
+    // A bare name of a dropped column could be taken for an alias, or for a column of an outer query.
+    if (have_moved) list += FormatSql("{}.", dialect::ShortSqlName(reference.name.name));
+    const SqlArgument name = dialect::ShortSqlName(after[i]);
+    list += is_new_name ? FormatSql("{} AS {}", name, dialect::ShortSqlName(before[i])) : name.sql();
+  }
+  if (!differs || reference.kind != dialect::Reference::Kind::kRelation) return std::nullopt;
+  return "(SELECT " + (list.empty() ? "1" : list) + " FROM " + QualifiedName(reference.name) + ")";
+}
+
 }  // namespace tusk::sql::warehouse

@@ -9,6 +9,7 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "sqlgateway/execution/warehouse/context.h"
 #include "sqlgateway/execution/warehouse/dependencies.h"
@@ -24,5 +25,14 @@ std::string WithReplacements(const Dependent& dependent,
 // Errors: 40001 unless it is a view that this transaction has changed only to follow renames.
 Result<std::optional<std::string>> RebaseDefinition(Context& context, const NameChange& change,
                                                     const std::optional<catalog::Relation>& stored);
+
+// `followed` is the new name of a relation, if that is the only reason for the change.
+NameChange Redefinition(const catalog::Relation& file, const catalog::Definition& definition, const dialect::Name& followed);
+
+bool ReadsColumn(const dialect::Reference& reference, const std::string& column);
+// Returns a subquery with the relation's columns as they were, or nothing if the query sees no difference. `after` has the new name
+// of each column, and then the new columns. `have_moved` says that the query would see another order, or miss a column.
+std::optional<std::string> FormerColumns(const dialect::Reference& reference, const std::vector<std::string>& before,
+                                         const std::vector<std::string>& after, bool have_moved = false);
 
 }  // namespace tusk::sql::warehouse

@@ -8,6 +8,7 @@
 #include "sqlgateway/execution/warehouse/column_grants.h"
 #include "sqlgateway/execution/warehouse/delta_properties.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
+#include "sqlgateway/execution/warehouse/indexed_dependencies.h"
 #include "sqlgateway/execution/warehouse/model_property.h"
 #include "sqlgateway/execution/warehouse/table_locks.h"
 #include "sqlgateway/execution/warehouse/table_properties.h"
@@ -278,7 +279,7 @@ Status StoreShape(Work& work, const warehouse::Target& target, NewShape shape) {
   change.replaces_rows |= shape.rewrite;
   if (shape.protocol != target.snapshot->protocol) change.protocol = shape.protocol;
   change.operation = "ALTER TABLE";
-  return MarkIfDependent(work, {target.relation.schema, target.relation.name}, shape.metadata);
+  return warehouse::MarkIfDependent(work, {target.relation.schema, target.relation.name}, shape.metadata);
 }
 
 Status AlterColumnsAndConstraints(Work& work, const catalog::Relation& relation,

@@ -13,6 +13,7 @@
 #include "sqlgateway/execution/warehouse/delta_properties.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
 #include "sqlgateway/execution/warehouse/file_tables.h"
+#include "sqlgateway/execution/warehouse/indexed_dependencies.h"
 #include "sqlgateway/execution/warehouse/kafka_tables.h"
 #include "sqlgateway/execution/warehouse/table_properties.h"
 #include "sqlgateway/language/dialect/model_syntax.h"
@@ -351,7 +352,7 @@ Result<Outcome> CreateRelation(Work& work, const dialect::CreateTable& create, b
   change.protocol = protocol;
   change.operation = create.source ? "CREATE TABLE AS SELECT" : "CREATE TABLE";
   if (location.empty()) TUSK_TRY(RestrictNewRelation(work, schema, create.name.name, catalog::ObjectType::kTable, folder));
-  TUSK_TRY(MarkIfDependent(work, table, metadata));
+  TUSK_TRY(warehouse::MarkIfDependent(work, table, metadata));
   if (create.source || create.partition_of) work.names.HideFromSearchPath(table);
   if (create.partition_of) TUSK_TRY(AttachPartition(work, *create.partition_of, table, create.bound));
   if (!create.source || !create.with_data) return Outcome{tag};

@@ -7,6 +7,7 @@
 #include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/analysis.h"
 #include "sqlgateway/execution/warehouse/delta_properties.h"
+#include "sqlgateway/execution/warehouse/indexed_dependencies.h"
 #include "sqlgateway/execution/warehouse/renamed_references.h"
 #include "sqlgateway/execution/warehouse/table_properties.h"
 #include "sqlgateway/execution/warehouse/user_objects.h"
@@ -22,12 +23,6 @@ namespace {
 using dialect::Identifier;
 using dialect::Reference;
 using DependentRole = warehouse::StoredText::Role;
-
-warehouse::NameChange Redefinition(const catalog::Relation& file, const catalog::Definition& definition,
-                                   const dialect::Name& followed) {
-  return {warehouse::NameChange::Kind::kDefine, file.schema, file.name, followed.schema, followed.name,
-          catalog::ToJson(definition),          true,        file.oid};
-}
 
 // `followed` is the new name of a relation, if that is the only reason for the change.
 Status ReplaceText(Work& work, const dialect::Name& holder, const warehouse::Dependent& dependent, const std::string& text,
@@ -45,7 +40,7 @@ Status ReplaceText(Work& work, const dialect::Name& holder, const warehouse::Dep
   TUSK_ASSIGN(const catalog::Relation file, work.names.Get(holder));
   catalog::Definition definition = *file.definition;
   warehouse::EditTexts(&definition, replace);
-  work.transaction.Add(Redefinition(file, definition, followed));
+  work.transaction.Add(warehouse::Redefinition(file, definition, followed));
   return OkStatus();
 }
 
@@ -58,32 +53,11 @@ std::optional<tables::ForeignKey> ForeignKeyOf(Work& work, const warehouse::Depe
   return std::nullopt;
 }
 
-bool ReadsColumn(const Reference& reference, const std::string& column) {
-  return reference.all_columns || reference.columns.contains(column);
-}
-
-// Returns a subquery with the relation's columns as they were, or nothing if the query sees no difference.
-std::optional<std::string> FormerColumns(const Reference& reference, const std::vector<std::string>& before,
-                                         const std::vector<std::string>& after) {
-  std::string list;
-  bool differs = false;
-  for (size_t i = 0; i < after.size(); ++i) {
-    const bool is_read = i < before.size() && ReadsColumn(reference, before[i]);
-    const bool is_new_name = i >= before.size() || before[i] != after[i];
-    differs |= is_new_name && (is_read || ReadsColumn(reference, after[i]));
-    if (is_read)
-      list += (list.empty() ? "" : ", ") + Identifier(after[i]) +
-              (is_new_name ? FormatSql(" AS {}", dialect::ShortSqlName(before[i])) : "");
-  }
-  if (!differs || reference.kind != Reference::Kind::kRelation) return std::nullopt;
-  return "(SELECT " + (list.empty() ? "1" : list) + " FROM " + warehouse::QualifiedName(reference.name) + ")";
-}
-
 Status FollowColumnsInQuery(Work& work, const warehouse::Dependent& dependent, const std::vector<std::string>& before,
                             const std::vector<std::string>& after, const std::string& change) {
   bool differs = false;
   const std::string text = warehouse::WithReplacements(dependent, [&](const Reference& reference) {
-    std::optional<std::string> subquery = FormerColumns(reference, before, after);
+    std::optional<std::string> subquery = warehouse::FormerColumns(reference, before, after);
     differs |= subquery.has_value();
     return subquery;
   });
@@ -126,7 +100,7 @@ ScopedSearchPath::~ScopedSearchPath() {
 }
 
 void ReplaceDefinition(Work& work, const catalog::Relation& file, const catalog::Definition& definition) {
-  work.transaction.Add(Redefinition(file, definition, {}));
+  work.transaction.Add(warehouse::Redefinition(file, definition, {}));
 }
 
 Status EditTable(Work& work, const dialect::Name& table, const char* operation,
@@ -136,25 +110,8 @@ Status EditTable(Work& work, const dialect::Name& table, const char* operation,
   TUSK_TRY(edit(&metadata));
   if (metadata == target.snapshot->metadata) return OkStatus();
   TUSK_TRY(warehouse::CompleteMetadata(&target.snapshot->metadata, &metadata));
-  TUSK_TRY(MarkIfDependent(work, {target.relation.schema, target.relation.name}, metadata));
+  TUSK_TRY(warehouse::MarkIfDependent(work, {target.relation.schema, target.relation.name}, metadata));
   warehouse::ChangeMetadata(work, target, std::move(metadata), operation);
-  return OkStatus();
-}
-
-Status MarkIfDependent(Work& work, const dialect::Name& table, const tables::Metadata& metadata) {
-  if (!warehouse::RefersToOthers(metadata)) return OkStatus();
-  const std::string name = std::string(catalog::kDependentFile) + table.name;
-  if (!catalog::IsFileOf(catalog::kDependentFile, name))
-    return Refuse("42622", "the name \"" + table.name + "\" is too long for a table that refers to other objects");
-  TUSK_ASSIGN(const auto marker, work.names.Find({table.schema, name}));
-  if (marker) return OkStatus();
-  work.transaction.Add({warehouse::NameChange::Kind::kDefine, table.schema, name, "", "",
-                        catalog::ToJson({.kind = catalog::Definition::Kind::kMarker})});
-  // The owner must be able to rename the marker, also if a superuser has altered the table.
-  TUSK_ASSIGN(const auto relation, work.names.Find(table));
-  if (!relation || relation->owner == work.state.user) return OkStatus();
-  work.transaction.Add(
-      {warehouse::PrivilegeChange::Kind::kOwner, table.schema, name, "", relation->owner, 0, catalog::ObjectType::kDefinition});
   return OkStatus();
 }
 
@@ -236,7 +193,7 @@ Dependents DependentsOfColumn(Work& work, const catalog::Relation& relation, con
     if (dependent.holder.schema == relation.schema && dependent.holder.name == relation.name) return true;
     if (dependent.text.role != DependentRole::kForeignKey)
       return std::ranges::none_of(dependent.references,
-                                  [&column](const Reference& reference) { return ReadsColumn(reference, column); });
+                                  [&column](const Reference& reference) { return warehouse::ReadsColumn(reference, column); });
     const auto key = ForeignKeyOf(work, dependent);
     return !key || std::ranges::count(key->referenced_columns, column) == 0;
   });

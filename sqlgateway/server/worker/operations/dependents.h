@@ -31,8 +31,6 @@ void ReplaceDefinition(Work& work, const catalog::Relation& file, const catalog:
 // Changes the metadata of a table that the user owns.
 Status EditTable(Work& work, const dialect::Name& table, const char* operation,
                  const std::function<Status(tables::Metadata*)>& edit);
-// Gives the table a marker if it refers to other objects, so that DependentsOf finds it.
-Status MarkIfDependent(Work& work, const dialect::Name& table, const tables::Metadata& metadata);
 // Returns the table's marker, if the user may rename and drop it with the table.
 std::optional<catalog::Relation> MarkerOf(Work& work, const catalog::Relation& table);
 

@@ -52,7 +52,7 @@ Status MoveWithDependents(Work& work, const catalog::Relation& relation, const d
   if (relation.is_table()) {
     TUSK_ASSIGN(const catalog::Relation moved, work.names.Get(name));
     if (const auto snapshot = work.names.Snapshot(moved); snapshot.ok())
-      TUSK_TRY(MarkIfDependent(work, name, (*snapshot)->metadata));
+      TUSK_TRY(warehouse::MarkIfDependent(work, name, (*snapshot)->metadata));
   }
   return FollowRename(work, dependents, object, name);
 }

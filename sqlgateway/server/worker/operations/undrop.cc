@@ -10,6 +10,7 @@
 #include "sqlgateway/execution/warehouse/data_files.h"
 #include "sqlgateway/execution/warehouse/dropped_objects.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
+#include "sqlgateway/execution/warehouse/indexed_dependencies.h"
 #include "sqlgateway/execution/warehouse/row_conditions.h"
 #include "sqlgateway/execution/warehouse/table_properties.h"
 #include "sqlgateway/execution/warehouse/user_objects.h"
@@ -61,7 +62,7 @@ Status CheckViewStillFits(Work& work, const catalog::Relation& view) {
     return (then.type.empty() || then.type == now.type) && (!has_star || then.name == now.name);
   };
   if (std::ranges::equal(stored.columns, today.columns, fits)) return OkStatus();
-  return Refuse(sqlstate::kInvalidTableDefinition, "cannot undrop " + view.name + ", because its query has other columns than it",
+  return Refuse(sqlstate::kInvalidTableDefinition, "cannot undrop " + view.name + ", because its query now returns other columns",
                 "Create it again. Its query was: " + stored.text);
 }
 
@@ -136,7 +137,7 @@ class Undropper {
       for (const tables::Field& field : table->metadata.fields) view.columns.push_back({field.name, ""});
       AddView(name, std::move(view));
     });
-    TUSK_TRY(MarkIfDependent(work_, name, metadata));
+    TUSK_TRY(warehouse::MarkIfDependent(work_, name, metadata));
     for (const tables::Field& field : metadata.fields) {
       for (const std::string& sequence : warehouse::OwnedSequencesOf(field)) TUSK_TRY(AddPart({name.schema, sequence}, true));
     }
@@ -259,7 +260,7 @@ Status RestoreFromDirectory(Work& work, const dialect::Name& name, const std::st
   tables::Metadata metadata = found->metadata;
   TUSK_TRY(CheckRowsStillFit(work, {{schema, name.name, 0, file.owner, file.mode, path}, found}));
   TUSK_TRY(DetachCopy(work, &metadata));
-  TUSK_TRY(MarkIfDependent(work, {schema, name.name}, metadata));
+  TUSK_TRY(warehouse::MarkIfDependent(work, {schema, name.name}, metadata));
   if (folder != path) TUSK_TRY(work.catalog.files().Rename(path, folder, dfs::Existing::kRefuse));
   if (metadata != found->metadata) {
     const catalog::Relation relation{schema, name.name, 1, file.owner, file.mode, folder};
