@@ -1,5 +1,5 @@
 """Measures subscriptions beside PostgreSQL's own subscriber.
-usage: tests/bench/capture [changes] [lag] [insert] [update]     (default: all; needs built programs)"""
+usage: tests/bench/capture [changes] [lag] [insert] [update] [commit] [idle]     (default: all; needs built programs)"""
 import os
 import statistics
 import sys
@@ -141,7 +141,35 @@ def transaction(change: str, rows_before: int) -> None:
         assert tusk.session("SELECT count(*), sum(n) FROM t") == tusk.source("SELECT count(*), sum(n) FROM t")
 
 
-WORKS: dict[str, Callable[[], None]] = {"changes": changes, "lag": lag, "insert": lambda: transaction(INSERT_ROWS.format(5_000_000), 0),
+def commit(rows: int, rounds: int = 20) -> None:
+    """The first rounds build the indexes, and do not count."""
+    with subscribers(lambda server, _: server.query("CREATE TABLE t (id uuid PRIMARY KEY, n int, s text)")) as (_, (tusk, _)):
+        tusk.source(f"INSERT INTO t SELECT md5(i::text)::uuid, 0, md5(i || 's') FROM generate_series(1, {rows}) i")
+        tusk.subscribe()
+        process, used = tusk.applier() or 0, []
+        for number in range(rounds + 4):
+            tusk.source(f"UPDATE t SET n = 1 WHERE id IN (SELECT md5((i * {rows // 20} - {number})::text)::uuid FROM generate_series(1, 20) i)")
+            tusk.catch_up()
+            used.append((int(Path(f"/proc/{process}/io").read_text().split()[1]), tree_seconds(process)))
+        read, seconds = ((last - first) / rounds for first, last in zip(used[-rounds - 1], used[-1], strict=True))
+        print(f"a commit of 20 rows into {rows:,}, tusk: {read / 1e6:.2f} MB read, {seconds * 1000:.0f} ms of processor time", flush=True)
+
+
+def commits() -> None:
+    commit(100_000)
+    commit(10_000_000)
+
+
+def idle(seconds: int = 20) -> None:
+    with subscribers(lambda server, _: server.query("".join(f"CREATE TABLE t{n} (id int PRIMARY KEY, s text);" for n in range(300)))) as (source, (tusk, _)):
+        tusk.subscribe()
+        backends = [int(pid) for pid in source.query("SELECT pid FROM pg_stat_activity WHERE usename = 'writer'")]
+        used = sum(map(tree_seconds, backends))
+        time.sleep(seconds)
+        print(f"an idle subscription to 300 tables, tusk: {100 * (sum(map(tree_seconds, backends)) - used) / seconds:.2f} % of a processor at the source", flush=True)
+
+
+WORKS: dict[str, Callable[[], None]] = {"changes": changes, "lag": lag, "commit": commits, "idle": idle, "insert": lambda: transaction(INSERT_ROWS.format(5_000_000), 0),
                                         "update": lambda: transaction("UPDATE t SET n = n + 1", 5_000_000)}
 for work in sys.argv[1:] or WORKS:
     WORKS[work]()

@@ -8,13 +8,15 @@ from typing import Self
 
 NOBODY = 65534
 PASSWORD = "s3cret-word"
+# The directory with the programs of another version than Debian's. Everybody must be able to read it.
+OTHER_PROGRAMS = os.environ.get("TUSK_TEST_POSTGRES_BIN")
 
 
 class PostgresServer:
     """`connection` and `url` are for the user `writer`, who has a password, may replicate, and may create tables in the schema `public`."""
 
     def __init__(self, host: str) -> None:
-        programs = sorted(Path("/usr/lib/postgresql").glob("*/bin/initdb"))
+        programs = [Path(OTHER_PROGRAMS) / "initdb"] if OTHER_PROGRAMS else sorted(Path("/usr/lib/postgresql").glob("*/bin/initdb"))
         assert programs, "there is no PostgreSQL server; cluster/setup --sql installs it"
         self.host, self.programs = host, programs[-1].parent
         self.connection = f"host={host} dbname=postgres user=writer password={PASSWORD}"

@@ -4,5 +4,5 @@ tusk_library(ingest_databases_binlog_decoder
   DEPS tusk::common_compress tusk::common_text tusk::ingest_databases_address tusk::ingest_databases_change_source PkgConfig::zlib)
 if(TUSK_HAS_DATABASES)
   tusk_library(ingest_databases_binlog SOURCES binlog_source.cc log_snapshot.cc log_stream.cc server.cc
-    DEPS tusk::ingest_databases_binlog_decoder tusk::ingest_databases_drivers)
+    DEPS tusk::ingest_databases_binlog_decoder tusk::ingest_databases_changes tusk::ingest_databases_drivers)
 endif()

@@ -9,17 +9,26 @@
 #include "ingest/databases/binlog/log_snapshot.h"
 #include "ingest/databases/binlog/log_stream.h"
 #include "ingest/databases/binlog/server.h"
+#include "ingest/databases/capture/subscription_options.h"
 
 namespace tusk::databases::binlog {
 namespace {
 
+constexpr const char* kByteaColumns = "bytea_columns";
+
+std::string RevisionOfChoices(const ColumnChoices& choices, const capture::TableName& table) {
+  std::string revision;
+  for (const std::string& column : choices.as_bytea(table)) revision += "\nbytea " + column;
+  return revision;
+}
+
 class BinlogSnapshot final : public capture::SourceSnapshot {
  public:
-  BinlogSnapshot(LogSnapshot snapshot, Schema schema, const TextColumns& text_columns, TableChanges& changes)
+  BinlogSnapshot(LogSnapshot snapshot, Schema schema, const ColumnChoices& choices, TableChanges& changes)
       : snapshot_(std::move(snapshot)),
         schema_(std::move(schema)),
         revisions_(DescribeCascades(schema_)),
-        text_columns_(text_columns),
+        choices_(choices),
         changes_(changes) {}
 
   std::string position() const override { return snapshot_.position(); }
@@ -27,9 +36,9 @@ class BinlogSnapshot final : public capture::SourceSnapshot {
   Result<Table> Describe(const capture::TableName& table) override {
     if (!schema_.Has(table)) return NotFound(table.Text() + " does not exist any more");
     if (const std::string& why_unfit = schema_.tables.at(table.name); !why_unfit.empty()) return FailedPrecondition(why_unfit);
-    TUSK_ASSIGN(const TableDescription description, DescribeTable(snapshot_.reader(), table, text_columns_));
+    TUSK_ASSIGN(const TableDescription description, DescribeTable(snapshot_.reader(), table, choices_));
     columns_[table] = description.columns;
-    return Table{.table = ToSourceTable(table, description), .revision = revisions_[table]};
+    return Table{.table = ToSourceTable(table, description), .revision = revisions_[table] + RevisionOfChoices(choices_, table)};
   }
 
   Status Copy(const capture::SourceTable& table, const std::function<Status(capture::Row)>& take) override {
@@ -43,6 +52,7 @@ class BinlogSnapshot final : public capture::SourceSnapshot {
           for (size_t i = 0; i < values.size(); ++i)
             values[i] = row[i] ? capture::Value{.kind = capture::Value::Kind::kText, .text = *row[i]} : capture::Value{};
           taken = CheckKey(table, values);
+          if (taken.ok()) taken = CheckHasNoZeroByte(table, values);
           if (taken.ok()) taken = take(values);
           // If only this table may stop, the rest of its rows are read, because the others need the connection's snapshot.
           return taken.code() == Code::kCancelled || IsRetryable(taken.code()) ? taken : OkStatus();
@@ -56,18 +66,15 @@ class BinlogSnapshot final : public capture::SourceSnapshot {
   LogSnapshot snapshot_;
   Schema schema_;
   std::map<capture::TableName, std::string> revisions_;
-  const TextColumns& text_columns_;
+  const ColumnChoices& choices_;
   TableChanges& changes_;
   std::map<capture::TableName, std::vector<Column>> columns_;
 };
 
 class BinlogSource final : public capture::ChangeSource {
  public:
-  BinlogSource(Address address, std::string database, uint32_t server_id, TextColumns text_columns)
-      : address_(std::move(address)),
-        database_(std::move(database)),
-        server_id_(server_id),
-        text_columns_(std::move(text_columns)) {}
+  BinlogSource(Address address, std::string database, uint32_t server_id, ColumnChoices choices)
+      : address_(std::move(address)), database_(std::move(database)), server_id_(server_id), choices_(std::move(choices)) {}
 
   Status Prepare() override {
     TUSK_TRY(ConnectAndCheck());
@@ -81,6 +88,7 @@ class BinlogSource final : public capture::ChangeSource {
   Result<std::optional<std::vector<capture::ListedTable>>> ListTables() override {
     if (server_ == nullptr) TUSK_TRY(ConnectAndCheck());
     TUSK_ASSIGN(auto tables, changes_->ListTables());
+    for (capture::ListedTable& table : tables) table.revision += RevisionOfChoices(choices_, table.name);
     return std::optional(std::move(tables));
   }
 
@@ -91,10 +99,11 @@ class BinlogSource final : public capture::ChangeSource {
     for (const capture::TableName& table : tables) names.push_back({table.schema, table.name});
     TUSK_ASSIGN(LogSnapshot snapshot,
                 LogSnapshot::Open(address_, names, reader_ ? std::optional(reader_->position().delivered) : std::nullopt));
+    if (reader_ && flavor_ == Flavor::kMySql) TUSK_TRY(server_->CheckNothingIsPurged(reader_->position().delivered));
     changes_->InvalidateSchema();
     TUSK_ASSIGN(const Schema* schema, changes_->CurrentSchema());
     return std::unique_ptr<capture::SourceSnapshot>(
-        std::make_unique<BinlogSnapshot>(std::move(snapshot), *schema, text_columns_, *changes_));
+        std::make_unique<BinlogSnapshot>(std::move(snapshot), *schema, choices_, *changes_));
   }
 
   Status Start(const std::string& text) override {
@@ -133,7 +142,7 @@ class BinlogSource final : public capture::ChangeSource {
   // The source connects only when it must, so that a subscription can be dropped after its server is gone.
   Status ConnectAndCheck() {
     if (server_ == nullptr) {
-      TUSK_ASSIGN(server_, Server::Open(address_, database_, text_columns_));
+      TUSK_ASSIGN(server_, Server::Open(address_, database_, choices_));
       flavor_ = FlavorOf(server_->session());
       changes_.emplace(flavor_, *server_);
     }
@@ -143,7 +152,7 @@ class BinlogSource final : public capture::ChangeSource {
   Address address_;
   std::string database_;
   uint32_t server_id_;
-  TextColumns text_columns_;
+  ColumnChoices choices_;
   std::unique_ptr<Server> server_;
   Flavor flavor_ = Flavor::kMariaDb;
   std::optional<TableChanges> changes_;
@@ -156,6 +165,7 @@ Result<uint32_t> ChooseServerId(const capture::SourceOptions& options) {
   const std::string& name = options.unique_name;
   auto id = static_cast<uint32_t>(crc32_z(0, reinterpret_cast<const Bytef*>(name.data()), name.size())) >> 2 | 1U << 30;
   for (const auto& [option, value] : options.options) {
+    if (option == kByteaColumns) continue;
     if (option != "server_id") return InvalidArgument("a subscription to MySQL has no option " + option);
     const auto [end, error] = std::from_chars(value.data(), value.data() + value.size(), id);
     if (error != std::errc() || end != value.data() + value.size() || id == 0)
@@ -170,10 +180,13 @@ Result<std::unique_ptr<capture::ChangeSource>> OpenBinlogSource(const capture::S
   TUSK_ASSIGN(const uint32_t server_id, ChooseServerId(options));
   if (options.publications.size() != 1)
     return InvalidArgument("the publication of a subscription to MySQL is one database; create a subscription for each");
+  const auto list = options.options.find(kByteaColumns);
+  TUSK_ASSIGN(const auto listed, capture::ParseColumnList(kByteaColumns, list == options.options.end() ? "" : list->second));
+  const auto as_bytea = [listed](const capture::TableName& table) { return capture::ListedColumnsOf(listed, table); };
   TUSK_ASSIGN(Address address, ParseAddress(options.connection));
   TUSK_ASSIGN(address, RestrictAddress(std::move(address), options.allowed_hosts));
-  return std::unique_ptr<capture::ChangeSource>(
-      std::make_unique<BinlogSource>(std::move(address), options.publications[0], server_id, options.text_columns));
+  return std::unique_ptr<capture::ChangeSource>(std::make_unique<BinlogSource>(
+      std::move(address), options.publications[0], server_id, ColumnChoices{options.text_columns, as_bytea}));
 }
 
 }  // namespace tusk::databases::binlog

@@ -33,4 +33,20 @@ Status CheckKey(const capture::SourceTable& table, capture::Row row) {
   return OkStatus();
 }
 
+Status CheckHasNoZeroByte(const capture::SourceTable& table, capture::Row row) {
+  const auto has_zero = [](const capture::Value& value) { return value.text.find('\0') != std::string_view::npos; };
+  const auto index = static_cast<size_t>(std::ranges::find_if(row, has_zero) - row.begin());
+  if (index == row.size()) return OkStatus();
+  std::string key;
+  for (const size_t column : table.key) {
+    key += (key.empty() ? " in the row with " : ", ") + table.columns[column].name + " = ";
+    key += row[column].text.substr(0, row[column].text.find('\0'));
+  }
+  const std::string& name = table.columns[index].name;
+  return FailedPrecondition(
+      "the column " + name + key +
+      " has a zero byte, which a text cannot hold; add it to the list of ALTER SUBSCRIPTION ... SET (bytea_columns = '" +
+      table.name.Text() + "." + name + "'), or correct the value and run ALTER SUBSCRIPTION ... REFRESH PUBLICATION");
+}
+
 }  // namespace tusk::databases::binlog

@@ -49,5 +49,6 @@ capture::SourceTable ToSourceTable(const capture::TableName& name, const TableDe
 
 // Returns kFailedPrecondition if a column of the key is NULL, which is what a date such as 0000-00-00 becomes.
 Status CheckKey(const capture::SourceTable& table, capture::Row row);
+Status CheckHasNoZeroByte(const capture::SourceTable& table, capture::Row row);
 
 }  // namespace tusk::databases::binlog

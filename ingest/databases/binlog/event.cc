@@ -83,6 +83,10 @@ Result<GtidEvent> ParseGtidEvent(const Event& event) {
     const uint8_t flags = in.Byte();
     begin.is_standalone = (flags & 1) != 0;
     begin.is_xa_prepare = (flags & 64) != 0;
+    // Source: Gtid_log_event in MariaDB 10.8. More flags follow the id of a group commit, and that of an XA transaction.
+    constexpr int kHasCommitId = 2, kHasXid = 64 | 128, kStartsOrRollsBackAlter = 2 | 8;
+    if ((flags & kHasCommitId) != 0) in.Bytes(8);
+    begin.is_uncommitted_alter = (flags & kHasXid) == 0 && !in.empty() && (in.Byte() & kStartsOrRollsBackAlter) != 0;
     if (!in.ok()) return DamagedEvent(event.type);
     return begin;
   }

@@ -81,6 +81,8 @@ struct GtidEvent {
   // The transaction ends with its first statement, unless that is BEGIN or XA START.
   bool is_standalone = true;
   bool is_xa_prepare = false;
+  // With binlog_alter_two_phase, MariaDB also logs an ALTER when it starts, and when it is rolled back.
+  bool is_uncommitted_alter = false;
 };
 Result<GtidEvent> ParseGtidEvent(const Event& event);
 

@@ -46,22 +46,23 @@ Result<ServerSettings> ReadSettings(MysqlConnection& session) {
   return settings;
 }
 
-Result<TableDescription> DescribeTable(MysqlConnection& session, const capture::TableName& table,
-                                       const TextColumns& text_columns) {
+Result<TableDescription> DescribeTable(MysqlConnection& session, const capture::TableName& table, const ColumnChoices& choices) {
   TUSK_ASSIGN(TableDescription description, session.Describe({table.schema, table.name}));
-  const std::set<std::string> as_text = text_columns(table);
-  for (Column& column : description.columns)
+  const std::set<std::string> as_text = choices.as_text(table), as_bytea = choices.as_bytea(table);
+  for (Column& column : description.columns) {
+    if (as_bytea.contains(column.name)) column.type = "bytea";
     if (as_text.contains(column.name) && (column.type == "date" || column.type.starts_with("timestamp"))) column.type = "text";
+  }
   return description;
 }
 
-Result<std::unique_ptr<Server>> Server::Open(const Address& address, const std::string& database, TextColumns text_columns) {
+Result<std::unique_ptr<Server>> Server::Open(const Address& address, const std::string& database, ColumnChoices choices) {
   TUSK_ASSIGN(auto session, OpenSession(address));
   TUSK_TRY(
       session->Execute(FormatSql("USE {}", session->NameArgument(database))).WithContext("the publication must name a database"));
   // With lower_case_table_names, the server's spelling may differ.
   TUSK_ASSIGN(std::string spelled, session->Value("SELECT DATABASE()"));
-  return std::make_unique<Server>(std::move(session), std::move(spelled), std::move(text_columns));
+  return std::make_unique<Server>(std::move(session), std::move(spelled), std::move(choices));
 }
 
 Status Server::CheckLog() {
@@ -70,7 +71,14 @@ Status Server::CheckLog() {
   const bool has_old_name = session_->is_mariadb() || mysql_get_server_version(session_->handle()) < 80200;
   TUSK_ASSIGN(const QueryResult log, session_->Query(has_old_name ? "SHOW MASTER STATUS" : "SHOW BINARY LOG STATUS"));
   if (log.rows.empty()) return FailedPrecondition("the server has no open binary log; see its error log");
-  return CheckLogFilters(database_, log.rows[0].at(2).value_or(""), log.rows[0].at(3).value_or(""));
+  return CheckLogFilters(log.rows[0].at(2).value_or(""), log.rows[0].at(3).value_or(""));
+}
+
+Status Server::CheckNothingIsPurged(const GtidSet& delivered) {
+  TUSK_ASSIGN(const std::string text, session_->Value("SELECT @@global.gtid_purged"));
+  TUSK_ASSIGN(const GtidSet purged, GtidSet::Parse(Flavor::kMySql, text));
+  return delivered.Contains(purged) ? OkStatus()
+                                    : Unavailable("gtid_purged has transactions that the subscription has not read: " + text);
 }
 
 Result<Schema> Server::ReadSchema() {

@@ -21,25 +21,28 @@ Result<GtidSet> ReadLoggedGtids(MysqlConnection& session);
 // Returns the global variables that CheckSettings needs.
 Result<ServerSettings> ReadSettings(MysqlConnection& session);
 
-// Returns the columns of a table that the user wants as text.
-using TextColumns = std::function<std::set<std::string>(const capture::TableName&)>;
+// The columns of each table that the user wants as text, and as bytea.
+struct ColumnChoices {
+  std::function<std::set<std::string>(const capture::TableName&)> as_text, as_bytea;
+};
 
 // Dates among the text columns get the type text, so that they keep a zero month or day.
-Result<TableDescription> DescribeTable(MysqlConnection& session, const capture::TableName& table,
-                                       const TextColumns& text_columns);
+Result<TableDescription> DescribeTable(MysqlConnection& session, const capture::TableName& table, const ColumnChoices& choices);
 
 class Server final : public Catalog {
  public:
-  static Result<std::unique_ptr<Server>> Open(const Address& address, const std::string& database, TextColumns text_columns);
-  Server(std::unique_ptr<MysqlConnection> session, std::string database, TextColumns text_columns)
-      : session_(std::move(session)), database_(std::move(database)), text_columns_(std::move(text_columns)) {}
+  static Result<std::unique_ptr<Server>> Open(const Address& address, const std::string& database, ColumnChoices choices);
+  Server(std::unique_ptr<MysqlConnection> session, std::string database, ColumnChoices choices)
+      : session_(std::move(session)), database_(std::move(database)), choices_(std::move(choices)) {}
 
   // Returns kFailedPrecondition with the remedy, unless the log shows all changes of the database.
   Status CheckLog();
+  // For MySQL. Loading a dump adds GTIDs that are in no log, and for which a reader would wait forever.
+  Status CheckNothingIsPurged(const GtidSet& delivered);
 
   Result<Schema> ReadSchema() override;
   Result<TableDescription> Describe(const capture::TableName& table) override {
-    return DescribeTable(*session_, table, text_columns_);
+    return DescribeTable(*session_, table, choices_);
   }
   Result<std::string> CharacterSetOf(uint32_t collation) override;
   Result<std::string> Evaluate(const std::string& expression) override { return session_->Value("SELECT " + expression); }
@@ -51,7 +54,7 @@ class Server final : public Catalog {
 
   std::unique_ptr<MysqlConnection> session_;
   std::string database_;
-  TextColumns text_columns_;
+  ColumnChoices choices_;
 };
 
 }  // namespace tusk::databases::binlog

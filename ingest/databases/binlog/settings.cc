@@ -36,11 +36,11 @@ Status CheckSettings(Flavor flavor, const ServerSettings& settings) {
                             " in the server's configuration, and restart it");
 }
 
-Status CheckLogFilters(const std::string& database, const std::string& only, const std::string& ignored) {
-  const auto lists_database = [&](const std::string& list) { return ("," + list + ",").find("," + database + ",") != list.npos; };
-  if (only.empty() ? !lists_database(ignored) : lists_database(only)) return OkStatus();
-  return FailedPrecondition("the server does not log the database " + database +
-                            "; remove binlog-do-db and binlog-ignore-db from the server's configuration, and restart it");
+Status CheckLogFilters(const std::string& only, const std::string& ignored) {
+  if (only.empty() && ignored.empty()) return OkStatus();
+  return FailedPrecondition(
+      "the server filters its log, which hides a TRUNCATE or ALTER TABLE from a session in another database; "
+      "remove binlog-do-db and binlog-ignore-db from the server's configuration, and restart it");
 }
 
 bool LogsCascades(const ServerSettings& settings) { return SettingOr(settings, "innodb_native_foreign_keys", "ON") == "OFF"; }

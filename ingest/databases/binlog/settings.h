@@ -17,7 +17,7 @@ using ServerSettings = std::map<std::string, std::string>;
 Status CheckSettings(Flavor flavor, const ServerSettings& settings);
 
 // The filters are the lists of --binlog-do-db and --binlog-ignore-db.
-Status CheckLogFilters(const std::string& database, const std::string& only, const std::string& ignored);
+Status CheckLogFilters(const std::string& only, const std::string& ignored);
 
 // From 9.6 on, MySQL logs the rows that a foreign key changes, unless InnoDB is told to apply the keys itself.
 bool LogsCascades(const ServerSettings& settings);

@@ -76,6 +76,7 @@ void TableChanges::CopyNamedTables(const std::vector<capture::TableName>& names)
 
 Status TableChanges::TakeStatement(const Statement& statement, bool uses_temporary_table) {
   using enum Statement::Kind;
+  if (begin_.is_uncommitted_alter) return OkStatus();
   const bool is_definition =
       statement.kind == kChangesCatalog || statement.kind == kChangesTables || statement.kind == kDropDatabase;
   if (is_definition && schema_ && !schema_->position.Contains(begin_.gtid)) InvalidateSchema();
@@ -202,6 +203,7 @@ Status TableChanges::DeliverRows(const RowsEvent& rows, MappedLayout& layout) {
 Status TableChanges::DeliverRow(RowsEvent::Kind kind, RowDecoder& decoder) {
   Status decoded = kind == RowsEvent::Kind::kInsert ? OkStatus() : decoder.Decode(old_image_, true, old_row_);
   if (decoded.ok() && kind != RowsEvent::Kind::kDelete) decoded = decoder.Decode(new_image_, false, new_row_);
+  if (decoded.ok() && kind != RowsEvent::Kind::kDelete) decoded = CheckHasNoZeroByte(decoder.table(), new_row_.values);
   if (decoded.code() == Code::kFailedPrecondition) {
     OpenSink().Fail(decoder.table().name, decoded.message());
     return OkStatus();

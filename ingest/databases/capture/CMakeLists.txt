@@ -7,13 +7,14 @@ if(NOT TUSK_HAS_DATABASES)
 endif()
 tusk_library(ingest_databases_changes SOURCES change_files.cc net_changes.cc subscription_options.cc subscription_state.cc
   DEPS tusk::common_json tusk::dfs_client tusk::ingest_databases_change_source tusk::sqlgateway_protocol tusk::sqlgateway_rowlog)
-tusk_library(ingest_databases_replicas SOURCES history.cc maintenance.cc replica.cc staged_changes.cc workspace.cc
-  DEPS tusk::ingest_databases_changes tusk::sqlgateway_warehouse)
+tusk_library(ingest_databases_replicas
+  SOURCES column_changes.cc enum_types.cc history.cc key_indexes.cc maintenance.cc replica.cc staged_changes.cc view_columns.cc workspace.cc
+  DEPS tusk::ingest_databases_changes tusk::sqlgateway_view_plan tusk::sqlgateway_warehouse)
 tusk_library(ingest_databases_follower SOURCES batch.cc follower.cc
   DEPS tusk::ingest_databases_replicas tusk::sqlgateway_subscription_status)
 tusk_library(ingest_databases_postgres_source
   SOURCES postgres/postgres_snapshot.cc postgres/postgres_source.cc postgres/publication.cc postgres/replication_stream.cc
-    postgres/session.cc
+    postgres/logged_tables.cc postgres/revision.cc postgres/session.cc
   DEPS tusk::ingest_databases_changes tusk::ingest_databases_drivers tusk::ingest_databases_pgoutput)
 tusk_library(ingest_databases_sources SOURCES open_source.cc requests.cc
   DEPS tusk::ingest_databases_postgres_source tusk::sqlgateway_remote

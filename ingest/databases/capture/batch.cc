@@ -11,6 +11,9 @@ namespace tusk::databases::capture {
 namespace {
 
 constexpr size_t kMaxPendingBytes = 64u << 20, kCopyPieceBytes = 32u << 20;
+// The engine holds a vector of this many rows several times over, so a file of wide rows is smaller.
+constexpr size_t kVectorRows = 2048, kWidePieceBytes = 8u << 20;
+constexpr int64_t kMaxClockSkewMicros = 60'000'000;
 // No source has this revision, so a table that returns is copied.
 constexpr const char* kRevisionOfMissingTable = "missing";
 constexpr const char* kMissingTable = "the source no longer has or publishes the table; its rows stay as they were";
@@ -19,7 +22,19 @@ constexpr const char* kMissingTable = "the source no longer has or publishes the
 Status AsErrorOfBatch(const Status& status) { return status.code() == Code::kNotFound ? Aborted(status.message()) : status; }
 
 bool OnlyAddsColumns(const SourceTable& before, const SourceTable& after) {
-  return before.key == after.key && std::ranges::mismatch(before.columns, after.columns).in1 == before.columns.end();
+  const auto is_same = [](const SourceColumn& a, const SourceColumn& b) {
+    return a.name == b.name && a.type == b.type && a.id == b.id;
+  };
+  return before.key == after.key && std::ranges::mismatch(before.columns, after.columns, is_same).in1 == before.columns.end();
+}
+
+// Without a stored identity, a name that has another id is the sign of another table.
+bool IsAnotherTable(const TableState& state, const SourceSnapshot::Table& described) {
+  if (!state.identity.empty()) return state.identity != described.provenance.identity;
+  return std::ranges::any_of(described.table.columns, [&state](const SourceColumn& column) {
+    const auto namesake = std::ranges::find(state.table.columns, column.name, &SourceColumn::name);
+    return namesake != state.table.columns.end() && namesake->id != column.id;
+  });
 }
 
 // As with PostgreSQL's own subscriber, an archive changes only through the log, whatever else happens to the source's table.
@@ -48,6 +63,7 @@ void Batch::RevertToLastCommit(const TableName& table) {
   pending_.erase(table);
   const auto before = committed_.tables.find(table);
   StateOf(table).table = before == committed_.tables.end() ? SourceTable{.name = table} : before->second.table;
+  StateOf(table).identity = before == committed_.tables.end() ? "" : before->second.identity;
 }
 
 void Batch::Stop(const TableName& table, std::string reason) {
@@ -95,9 +111,11 @@ void Batch::RenameColumns(const TableName& table, const std::vector<RenamedColum
   }
 }
 
-// Commits are not quite in the order of their times, and a history must be.
+// A history needs times that increase, but commits are not quite in their order, and MariaDB logs whole seconds. A time in the
+// future would displace all later ones.
 void Batch::Begin(int64_t commit_time_us) {
-  next_.time_us = std::max(next_.time_us, commit_time_us);
+  if (const int64_t now_us = with_.now_us(); commit_time_us > now_us + kMaxClockSkewMicros) commit_time_us = now_us;
+  next_.time_us = std::max(next_.time_us + 1, commit_time_us);
   if (!oldest_us_) oldest_us_ = commit_time_us;
 }
 
@@ -173,12 +191,40 @@ Status Batch::Flush() {
   return OkStatus();
 }
 
-void Batch::Compare(const std::vector<ListedTable>& listed) {
+// Whatever cannot be done in place is left to a new copy.
+Status Batch::FollowRevision(const ListedTable& listed) {
+  TableState& state = StateOf(listed.name);
+  if (state.table != listed.table) {
+    TUSK_TRY(FlushTable(listed.name));
+    if (!state.error.empty()) return OkStatus();
+    const Status altered = ReplicaOf(listed.name).Alter(listed.table, listed.initial_values);
+    if (IsErrorOfTable(altered)) {
+      RetractChanges(listed.name);
+      return OkStatus();
+    }
+    TUSK_TRY(AsErrorOfBatch(altered));
+    state.table = listed.table;
+  }
+  state.revision = listed.revision;
+  state.identity = listed.provenance.identity;
+  return OkStatus();
+}
+
+Result<bool> Batch::Revise(const ListedTable& listed) {
+  if (!next_.tables.contains(listed.name)) return false;
+  TableState& state = StateOf(listed.name);
+  UpdateArchiveState(listed, &state);
+  if (!state.error.empty() || !state.archive_of.empty() || to_copy_.contains(listed.name)) return false;
+  if (state.revision != listed.revision && listed.continues && listed.continues(state.revision)) TUSK_TRY(FollowRevision(listed));
+  return state.revision == listed.revision;
+}
+
+Status Batch::Compare(const std::vector<ListedTable>& listed) {
   listed_revisions_.clear();
   for (const ListedTable& table : listed) {
     listed_revisions_[table.name] = table.revision;
+    TUSK_TRY(Revise(table).status());
     const auto known = next_.tables.find(table.name);
-    if (known != next_.tables.end()) UpdateArchiveState(table, &known->second);
     if (known == next_.tables.end() || known->second.revision != table.revision || ignored_.contains(table.name))
       to_copy_.insert(table.name);
   }
@@ -188,6 +234,7 @@ void Batch::Compare(const std::vector<ListedTable>& listed) {
     state.revision = kRevisionOfMissingTable;
   }
   std::erase_if(to_copy_, [this](const TableName& name) { return !listed_revisions_.contains(name); });
+  return OkStatus();
 }
 
 void Batch::ObeyDefinition(int64_t refreshes) {
@@ -208,9 +255,13 @@ void Batch::CopyAllAgain() {
   for (const auto& [name, state] : next_.tables) to_copy_.insert(name);
 }
 
-Result<Replica> Batch::RedefineForCopy(const SourceTable& table) {
+Result<Replica> Batch::RedefineForCopy(const SourceSnapshot::Table& described) {
+  const SourceTable& table = described.table;
   const TableState& state = StateOf(table.name);
   SourceTable before = state.table, after = table;
+  if (IsAnotherTable(state, described)) {
+    for (SourceColumn& column : after.columns) column.id = 0;
+  }
   // The replica matches columns by their ids, so renamed ones get the number of their old place.
   if (const auto names = current_names_.extract(table.name)) {
     for (size_t i = 0; i < before.columns.size(); ++i) before.columns[i].id = static_cast<int64_t>(i) + 1;
@@ -222,17 +273,21 @@ Result<Replica> Batch::RedefineForCopy(const SourceTable& table) {
   return replica;
 }
 
-Status Batch::CopyRows(SourceSnapshot& snapshot, const SourceTable& table, int64_t time_us) {
+Status Batch::CopyRows(SourceSnapshot& snapshot, const SourceSnapshot::Table& described, int64_t time_us) {
+  const SourceTable& table = described.table;
   TUSK_TRY(with_.progress(&table.name, 0));
-  TUSK_ASSIGN(Replica replica, RedefineForCopy(table));
+  TUSK_ASSIGN(Replica replica, RedefineForCopy(described));
   std::string lines;
   int64_t rows = 0;
+  size_t piece_rows = 0;
   Status stored;
   const Status copied = snapshot.Copy(table, [&](Row row) {
     AppendCopyFields(row, &lines);
     lines += '\n';
     ++rows;
-    if (lines.size() < kCopyPieceBytes) return OkStatus();
+    ++piece_rows;
+    if (lines.size() < (piece_rows < kVectorRows ? kWidePieceBytes : kCopyPieceBytes)) return OkStatus();
+    piece_rows = 0;
     stored = replica.Append(lines);
     lines.clear();
     if (stored.ok()) stored = with_.progress(&table.name, rows);
@@ -246,6 +301,7 @@ Status Batch::CopyRows(SourceSnapshot& snapshot, const SourceTable& table, int64
   TUSK_TRY(replica.AlignHistoryAt(time_us));
   TableState& state = StateOf(table.name);
   state.table = table;
+  state.identity = described.provenance.identity;
   state.copied_rows = rows;
   return with_.progress(&table.name, rows);
 }
@@ -279,8 +335,9 @@ Status Batch::Copy(SourceSnapshot& snapshot, const TableName& table, int64_t tim
   }
   state.archive_of = described->provenance.omits_changes ? described->provenance.identity : "";
   state.error.clear();
-  next_.time_us = std::max(next_.time_us, time_us);
-  return StopOnError(table, CopyRows(snapshot, described->table, next_.time_us));
+  next_.time_us = std::max(next_.time_us + (time_us == copied_at_us_ ? 0 : 1), time_us);
+  copied_at_us_ = time_us;
+  return StopOnError(table, CopyRows(snapshot, *described, next_.time_us));
 }
 
 Status Batch::CheckInvariants() const {

@@ -25,6 +25,7 @@ class Batch final : public ChangeSink {
     const SubscriptionOptions& options;
     // It is called now and then during long work, with the table that is being copied, if any. Its error ends the batch.
     std::function<Status(const TableName* copied, int64_t rows)> progress;
+    std::function<int64_t()> now_us;
   };
 
   Batch(Dependencies dependencies, const SubscriptionState& committed)
@@ -39,13 +40,14 @@ class Batch final : public ChangeSink {
   Status DeleteIfExists(const SourceTable& table, Row old_row) override;
   Status Truncate(const TableName& table) override;
   Status Define(const SourceTable& table) override;
+  Result<bool> Revise(const ListedTable& listed) override;
   void CopyAgain(const TableName& table) override;
   void RenameColumns(const TableName& table, const std::vector<RenamedColumn>& renamed) override;
   void RetractChanges(const TableName& table) override;
   void Fail(const TableName& table, std::string reason) override;
 
   // Notes which tables are new, have changed or are gone.
-  void Compare(const std::vector<ListedTable>& listed);
+  Status Compare(const std::vector<ListedTable>& listed);
   // Notes the tables whose options have changed. If there are new refreshes, stopped tables get another attempt.
   void ObeyDefinition(int64_t refreshes);
   void CopyAllAgain();
@@ -64,10 +66,11 @@ class Batch final : public ChangeSink {
  private:
   template <class Function>
   Status Change(const SourceTable& table, const Function& change);
+  Status FollowRevision(const ListedTable& listed);
   Status FlushTable(const TableName& table);
-  // Gives the replica the columns of `table`, without rows.
-  Result<Replica> RedefineForCopy(const SourceTable& table);
-  Status CopyRows(SourceSnapshot& snapshot, const SourceTable& table, int64_t time_us);
+  // Gives the replica the described columns, without rows.
+  Result<Replica> RedefineForCopy(const SourceSnapshot::Table& described);
+  Status CopyRows(SourceSnapshot& snapshot, const SourceSnapshot::Table& described, int64_t time_us);
   TableState& StateOf(const TableName& table);
   Replica ReplicaOf(const TableName& table);
   void RevertToLastCommit(const TableName& table);
@@ -86,6 +89,8 @@ class Batch final : public ChangeSink {
   // For each column of a table's copy, the name that it has at the source by now.
   std::map<TableName, std::vector<std::string>> current_names_;
   std::optional<int64_t> oldest_us_;
+  // The tables of one snapshot get one time in their histories.
+  int64_t copied_at_us_ = 0;
 };
 
 }  // namespace tusk::databases::capture

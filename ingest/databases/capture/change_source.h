@@ -11,6 +11,7 @@
 #include <chrono>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <span>
@@ -33,8 +34,11 @@ struct SourceColumn {
   std::string name{};
   // Tusk's type as CREATE TABLE takes it, such as numeric(10,2) or integer[].
   std::string type{};
-  // If it is not 0, it stays the same when the column is renamed.
+  // If it is not 0, it stays the same when the column is renamed. It means nothing in another table of the same name.
   int64_t id = 0;
+  // A column of an enum type has the type text, and these two. The labels are in their order.
+  TableName enum_type{};
+  std::vector<std::string> labels{};
   bool operator==(const SourceColumn&) const = default;
 };
 
@@ -48,10 +52,13 @@ struct SourceTable {
 
 // If a source leaves out a kind of change, such as deletions, the copy is an archive: it has rows that the source cannot give again.
 struct Provenance {
-  // It differs for another table of the same name. A source that never leaves out changes need not give one.
+  // It differs for another table of the same name. Only a source with ids of columns, or with archives, needs one.
   std::string identity{};
   bool omits_changes = false;
 };
+
+// By the name of a column, its value in the rows that are older than it. Other new columns are NULL there.
+using InitialValues = std::map<std::string, std::string>;
 
 struct ListedTable {
   TableName name{};
@@ -63,6 +70,9 @@ struct ListedTable {
   Provenance provenance{};
   // A source that gives an identity also gives the columns.
   SourceTable table{};
+  // If this accepts the revision of the copy, that only needs the new columns, because the log has all changes of its rows.
+  std::function<bool(const std::string& revision)> continues{};
+  InitialValues initial_values{};
 };
 
 struct Value {
@@ -107,6 +117,8 @@ class ChangeSink {
   // Creates the table without rows, or changes its columns without the source's help: they are matched by id or else by name,
   // and new ones are NULL. It does nothing if the table is like this already.
   virtual Status Define(const SourceTable& table) = 0;
+  // Takes a listing that is newer than the last one. Returns whether the copy now has its revision and columns.
+  virtual Result<bool> Revise(const ListedTable&) { return false; }
   // The table's further changes are ignored, and it is copied before the next commit.
   virtual void CopyAgain(const TableName& table) = 0;
   // A source whose columns have no ids tells the renames of one statement before CopyAgain, so that the history keeps their
@@ -168,6 +180,8 @@ class ChangeSource {
 
   // Returns how many bytes of its log the source keeps for the subscription, if it can tell.
   virtual Result<std::optional<int64_t>> RetainedLogBytes() = 0;
+  // Returns when RetainedLogBytes saw an end of the log that Read has not reached yet.
+  virtual std::optional<std::chrono::steady_clock::time_point> BehindSince() const { return std::nullopt; }
 };
 
 }  // namespace tusk::databases::capture

@@ -51,6 +51,7 @@ Status Follower::Run() {
   dfs::FileSystem& files = with_.warehouse.catalog().files();
   TUSK_ASSIGN(state_, LoadState(files, with_.directory));
   ShowState();
+  if (state_.batches > 0 && !with_.control.expects_commit()) with_.control.ExpectCommit(SteadyClock::now());
   TUSK_ASSIGN(source_, with_.open_source());
   next_vacuum_ = SteadyClock::now() + kVacuumInterval / 10;
   Status failure = Follow();
@@ -114,11 +115,12 @@ Status Follower::ObeyHold(const sql::subscriptions::Hold& hold) {
 }
 
 Result<bool> Follower::Step(const std::string& position) {
-  Workspace workspace(with_.warehouse, known_types_);
+  Workspace workspace(with_.warehouse, known_types_, indexes_);
   const auto progress = [this](const TableName* copied, int64_t rows) {
     return copied == nullptr ? with_.control.Continue() : ShowCopy(*copied, rows);
   };
-  Batch batch({workspace, with_.subscription_id, with_.options, progress}, state_);
+  Batch batch({workspace, with_.subscription_id, with_.options, progress, [] { return Clock::System().WallMillis() * 1000; }},
+              state_);
   // A refresh stays pending until the source has been read, so that it also repairs a slot that a first copy has lacked.
   batch.ObeyDefinition(is_started_ || is_reset_ ? with_.refreshes : state_.refreshes);
   if (!is_started_) batch.CopyAllAgain();
@@ -137,6 +139,7 @@ Result<bool> Follower::Step(const std::string& position) {
   if (batch.state() != state_) TUSK_TRY(Commit(workspace, batch));
   if (!batch.oldest_us()) with_.control.Update([](SubscriptionStatus& status) { status.lag_ms = 0; });
   ShowState();
+  with_.control.ExpectCommit(source_->BehindSince().value_or(read_at) + with_.options.commit_interval);
   // However long commits take, a part of the time is left for reading.
   const Time now = SteadyClock::now();
   next_commit_ = std::max(read_at + with_.options.commit_interval,
@@ -170,8 +173,7 @@ Status Follower::CompareTables(Batch& batch) {
   if (!listed) return OkStatus();
   warnings_.clear();
   for (const ListedTable& table : *listed) warnings_[table.name] = table.warning;
-  batch.Compare(*listed);
-  return OkStatus();
+  return batch.Compare(*listed);
 }
 
 Status Follower::CopyTables(Batch& batch) {

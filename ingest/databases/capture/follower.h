@@ -59,6 +59,7 @@ class Follower {
   std::unique_ptr<ChangeSource> source_;
   SubscriptionState state_;
   FieldsByType known_types_;
+  KeyIndexes indexes_;
   std::map<TableName, std::string> warnings_;
   std::set<std::string> changed_since_vacuum_;
   bool is_started_ = false, is_lost_ = false, is_reset_ = false;

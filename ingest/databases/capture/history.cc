@@ -26,17 +26,8 @@ Status StoreVersions(Workspace& workspace, const warehouse::Target& history, con
   return workspace.StoreChangedRows(history, rows, old_values);
 }
 
-}  // namespace
-
-TableName HistoryNameOf(const TableName& table) { return {table.schema, table.name + "_history"}; }
-
-std::vector<SourceColumn> HistoryColumnsOf(std::vector<SourceColumn> columns) {
-  for (const char* name : {"valid_from", "valid_to"}) columns.push_back({name, "timestamp with time zone"});
-  return columns;
-}
-
-Status ApplyToHistory(Workspace& workspace, const warehouse::Target& history, const StagedChanges& staged) {
-  TUSK_ASSIGN(const std::string old_rows, staged.FindOldRows(OpenVersions(workspace, history), true, ", r.valid_from AS began"));
+Status StoreChangedVersions(Workspace& workspace, const warehouse::Target& history, const StagedChanges& staged) {
+  TUSK_ASSIGN(const std::string old_rows, staged.FindOldRows(true, ", r.valid_from AS began"));
   // An update that leaves all values as they are begins no version.
   std::string old_values, new_values, is_same = "s.role = 'c' AND s.began = s.closed AND o.tusk_file IS NOT NULL";
   for (size_t i = 0; i + kHistoryTimeColumns < history.snapshot->metadata.fields.size(); ++i) {
@@ -53,6 +44,21 @@ Status ApplyToHistory(Workspace& workspace, const warehouse::Target& history, co
                            ", o.began, s.closed" + from +
                            "s.role <> 'v' AND o.tusk_file IS NOT NULL UNION ALL SELECT NULL, NULL, 'i'" + new_values +
                            ", s.began, s.ended" + from + "s.role <> 'd'");
+}
+
+}  // namespace
+
+TableName HistoryNameOf(const TableName& table) { return {table.schema, table.name + "_history"}; }
+
+std::vector<SourceColumn> HistoryColumnsOf(std::vector<SourceColumn> columns) {
+  for (const char* name : {"valid_from", "valid_to"}) columns.push_back({name, "timestamp with time zone"});
+  return columns;
+}
+
+Status ApplyToHistory(Workspace& workspace, const warehouse::Target& history, const StagedChanges& staged) {
+  return staged.ApplyTo(history, "valid_to IS NULL", [&workspace](const warehouse::Target& now, const StagedChanges& part) {
+    return StoreChangedVersions(workspace, now, part);
+  });
 }
 
 Status AlignHistory(Workspace& workspace, const warehouse::Target& history, const warehouse::Target& table, int64_t time_us) {

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/sql_template.h"
 #include "ingest/databases/capture/follower.h"
 #include "ingest/databases/capture/open_source.h"
 
@@ -20,8 +21,9 @@ constexpr std::chrono::milliseconds kFirstRetryPause{100};
 constexpr int kMaxRetryDoublings = 5;
 // A conflict is over at the next attempt, and is not worth reporting.
 constexpr int kQuietConflicts = 3;
-// The engine spills to local files beyond this.
-constexpr const char* kEngineMemory = "SET memory_limit = '192MiB'";
+// The engine spills to local files beyond its limit. That does not work for a page of a Parquet file or a vector of 2,048 values,
+// so very wide rows need a higher one.
+constexpr int kEngineMebibytes = 192, kMaxMemoryDoublings = 4;
 
 }  // namespace
 
@@ -46,8 +48,9 @@ Status Job::Follow(JobClock::time_point* worked_at) {
     client.user = subscription.owner;
     TUSK_ASSIGN(std::shared_ptr<dfs::FileSystem> files, dfs::FileSystem::Connect(client));
     TUSK_ASSIGN(warehouse_, warehouse::Warehouse::Open(std::move(files), options_.warehouse, options_.spill_folder));
-    TUSK_TRY(warehouse_->engine().Execute(kEngineMemory));
   }
+  TUSK_TRY(warehouse_->engine().Execute(
+      FormatSql("SET memory_limit = {}", SqlString(std::to_string(kEngineMebibytes << memory_doublings_) + "MiB"))));
   Follower follower({*warehouse_, control_, [&] { return OpenSource(subscription, options, options_.allowed_hosts); },
                      subscription.id, sql::remote::SubscriptionFolder(options_.warehouse, subscription), options,
                      subscription.refreshes});
@@ -72,6 +75,12 @@ void Job::Run() {
     // A copy that keeps failing leaves the source some rest.
     pause = (JobClock::now() - worked_at) / 4 + kFirstRetryPause * (1 << std::min(failures, kMaxRetryDoublings));
     if (failures < kQuietConflicts && sql::FromStatus(failure).code == sql::sqlstate::kSerialization) continue;
+    if (memory_doublings_ < kMaxMemoryDoublings && sql::FromStatus(failure).code == sql::sqlstate::kOutOfMemory) {
+      ++memory_doublings_;
+      LOG(WARNING) << "the subscription " << options_.subscription.name << " needs more memory for its rows, and gets "
+                   << (kEngineMebibytes << memory_doublings_) << " MiB";
+      continue;
+    }
     const std::string error = sql::ToPlainStatus(failure).message();
     if (error != control_.status().error)
       LOG(WARNING) << "the subscription " << options_.subscription.name << " fails: " << error;

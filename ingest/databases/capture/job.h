@@ -43,6 +43,7 @@ class Job {
   JobControl control_;
   std::unique_ptr<sql::warehouse::Warehouse> warehouse_;
   std::atomic<bool> has_ended_ = false;
+  int memory_doublings_ = 0;
   std::thread thread_;
 };
 

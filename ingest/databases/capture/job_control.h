@@ -3,9 +3,11 @@
 // Thread: any.
 #pragma once
 
+#include <algorithm>
 #include <chrono>
 #include <condition_variable>
 #include <mutex>
+#include <optional>
 
 #include "sqlgateway/storage/subscriptions/status.h"
 
@@ -25,9 +27,24 @@ class JobControl {
     return is_stopped_ ? Cancelled("the job has been stopped") : OkStatus();
   }
 
+  // Whatever holds the job up beyond this time shows as lag.
+  void ExpectCommit(std::chrono::steady_clock::time_point time) {
+    const std::lock_guard lock(mutex_);
+    commit_due_ = time;
+  }
+  bool expects_commit() const {
+    const std::lock_guard lock(mutex_);
+    return commit_due_.has_value();
+  }
+
   sql::subscriptions::SubscriptionStatus status() const {
     const std::lock_guard lock(mutex_);
-    return status_;
+    sql::subscriptions::SubscriptionStatus status = status_;
+    // Each change of the status is written to the DFS, so this counts whole seconds.
+    const auto now = std::chrono::steady_clock::now();
+    const int64_t late_s = std::chrono::floor<std::chrono::seconds>(now - commit_due_.value_or(now)).count();
+    if (late_s > 0) status.lag_ms = std::max(status.lag_ms.value_or(0), late_s * 1000);
+    return status;
   }
   template <class Function>
   void Update(const Function& change) {
@@ -39,6 +56,7 @@ class JobControl {
   mutable std::mutex mutex_;
   std::condition_variable stop_signal_;
   bool is_stopped_ = false;
+  std::optional<std::chrono::steady_clock::time_point> commit_due_;
   sql::subscriptions::SubscriptionStatus status_;
 };
 

@@ -5,11 +5,13 @@
 
 #include "common/base/try.h"
 #include "common/text/sql_template.h"
+#include "ingest/databases/capture/column_changes.h"
+#include "ingest/databases/capture/enum_types.h"
 #include "ingest/databases/capture/history.h"
 #include "sqlgateway/execution/warehouse/changed_rows.h"
 #include "sqlgateway/execution/warehouse/data_files.h"
 #include "sqlgateway/execution/warehouse/delta_properties.h"
-#include "sqlgateway/execution/warehouse/field_properties.h"
+#include "sqlgateway/execution/warehouse/indexed_dependencies.h"
 #include "sqlgateway/storage/tables/keys.h"
 #include "sqlgateway/storage/tables/protocol_rules.h"
 
@@ -18,11 +20,6 @@ namespace {
 
 constexpr const char* kSubscriptionProperty = "tusk.subscription";
 constexpr const char* kRefreshHint = "Copy the table again with ALTER SUBSCRIPTION ... REFRESH PUBLICATION.";
-
-bool HaveSameType(const tables::Field& a, const tables::Field& b) {
-  return a.type == b.type && warehouse::TypeName(a) == warehouse::TypeName(b) &&
-         warehouse::ShownType(a) == warehouse::ShownType(b);
-}
 
 bool HaveSameFields(const std::vector<tables::Field>& a, const std::vector<tables::Field>& b) {
   return std::ranges::equal(a, b, [](const auto& x, const auto& y) { return x.name == y.name && HaveSameType(x, y); });
@@ -62,38 +59,12 @@ Status CheckOwnColumnNames(const tables::Metadata& metadata) {
                      "Rename the column at the source, or leave it out of the publication.");
 }
 
-// Fails instead of rounding. Text holds every value, so only the other conversions are tried backward.
-std::string ConvertedValue(const std::string& value, const tables::Field& from, const tables::Field& to) {
-  std::string converted = warehouse::FitCall(value, warehouse::ColumnType(to));
-  if (to.type == "string" && from.type != "string") return converted;
-  return FormatSql("CASE WHEN {} IS NOT DISTINCT FROM {} THEN {} ELSE error({} || CAST({} AS VARCHAR)) END",
-                   RawSql(warehouse::FitCall(converted, warehouse::ColumnType(from))),
-                   RawSql(warehouse::FitCall(value, warehouse::ColumnType(from))), RawSql(converted),
-                   SqlString("the new type of column \"" + to.name + "\" would change the value "), RawSql(value));
-}
-
-// Returns for each new column its value in an old row `r`. `before` tells the names that columns with an id had.
-std::vector<std::string> CarriedValues(const std::vector<SourceColumn>& before, const std::vector<tables::Field>& old_fields,
-                                       const std::vector<SourceColumn>& after, const std::vector<tables::Field>& new_fields) {
-  std::vector<std::string> values;
-  for (size_t i = 0; i < after.size(); ++i) {
-    const auto same_id = std::ranges::find(before, after[i].id, &SourceColumn::id);
-    const bool goes_by_name = after[i].id == 0 || before.empty();
-    const std::string name = goes_by_name ? after[i].name : same_id != before.end() ? same_id->name : "";
-    const auto field = std::ranges::find(old_fields, name, &tables::Field::name);
-    const std::string value = FormatSql("r.{}", SqlName(name));
-    values.push_back(field == old_fields.end()             ? "NULL"
-                     : HaveSameType(*field, new_fields[i]) ? value
-                                                           : ConvertedValue(value, *field, new_fields[i]));
-  }
-  return values;
-}
-
 }  // namespace
 
 Replica::Replica(Workspace& workspace, const std::string& subscription_id, const SubscriptionOptions& options, SourceTable source,
                  std::set<std::string> text_columns)
     : workspace_(workspace),
+      subscription_id_(subscription_id),
       options_(options),
       source_(std::move(source)),
       text_columns_(std::move(text_columns)),
@@ -102,7 +73,8 @@ Replica::Replica(Workspace& workspace, const std::string& subscription_id, const
 std::vector<SourceColumn> Replica::StoredColumns(const SourceTable& source, bool of_history) const {
   std::vector<SourceColumn> columns = source.columns;
   for (SourceColumn& column : columns) {
-    if (text_columns_.contains(column.name)) column.type = "text";
+    if (text_columns_.contains(column.name)) column = {column.name, "text", column.id};
+    if (!column.enum_type.name.empty()) column.enum_type = options_.TargetOf(column.enum_type);
   }
   return of_history ? HistoryColumnsOf(std::move(columns)) : columns;
 }
@@ -130,41 +102,69 @@ Result<warehouse::Target> Replica::Open(bool of_history) {
                      kRefreshHint);
 }
 
-Status Replica::RedefineTable(const SourceTable& source, bool of_history, bool keeps_rows) {
+Status Replica::RedefineTable(const SourceTable& source, bool of_history, bool keeps_rows, const InitialValues& initial) {
   warehouse::Context& context = workspace_.context();
   const std::vector<SourceColumn> columns = StoredColumns(source, of_history);
   TUSK_ASSIGN(const std::vector<tables::Field> fields, workspace_.FieldsOf(columns));
   TUSK_ASSIGN(const std::optional<warehouse::Target> old, FindOwn(of_history));
   tables::Metadata metadata = old ? old->snapshot->metadata : NewTableMetadata(options_, mark_);
-  const bool has_other_fields = !HaveSameFields(metadata.fields, fields);
-  if (has_other_fields) metadata.fields = fields;
+  const ColumnChanges changes = PlanColumnChanges({source_.columns, metadata.fields}, {columns, fields}, initial,
+                                                  of_history ? "r.valid_to IS NULL" : "true");
+  metadata.fields = changes.fields;
   TUSK_TRY(CheckOwnColumnNames(metadata));
   if (!of_history) DeclareKey(source, &metadata);
-  if (!old) return workspace_.Create(NameOf(of_history), std::move(metadata)).status();
-
-  if (!keeps_rows || has_other_fields) workspace_.RemoveAllRows(*old);
-  if (metadata == old->snapshot->metadata) return OkStatus();
-  TUSK_TRY(warehouse::CompleteMetadata(&old->snapshot->metadata, &metadata));
-  warehouse::ChangeMetadata(context, *old, std::move(metadata), kSubscriptionOperation);
-  if (!keeps_rows || !has_other_fields) return OkStatus();
-  TUSK_ASSIGN(const warehouse::Target table, workspace_.Reload(*old));
-  const std::vector<std::string> values = CarriedValues(source_.columns, old->snapshot->metadata.fields, columns, fields);
-  Result<warehouse::Written> written = warehouse::WriteRows(
-      context, table,
-      "SELECT " + warehouse::FittedColumns(table, values) + " FROM " + warehouse::RowSource(context, *old) + " AS r");
-  if (IsErrorOfTable(written.status())) {
-    const sql::SqlError cause = sql::FromStatus(written.status());
-    return sql::Refuse(cause.code, "the rows of " + NameOf(of_history).Text() + " do not fit the new columns: " + cause.message,
-                       "Rename that table, and run ALTER SUBSCRIPTION ... REFRESH PUBLICATION.");
+  for (size_t i = 0; i < columns.size(); ++i) {
+    if (columns[i].enum_type.name.empty()) continue;
+    const bool has_values = old && keeps_rows && changes.changes_enum_type[i];
+    TUSK_TRY(DefineEnumType(
+        workspace_, subscription_id_, columns[i],
+        has_values ? "SELECT " + changes.values[i] + " FROM " + warehouse::RowSource(context, *old) + " AS r" : ""));
   }
-  if (!written.ok()) return written.status();
-  warehouse::AddChange(context, table, std::move(*written), {}, kSubscriptionOperation);
+  const TableName name = NameOf(of_history);
+  if (!old) TUSK_TRY(workspace_.Create(name, metadata).status());
+  TUSK_TRY(warehouse::MarkIfDependent(context, {name.schema, name.name}, metadata));
+  if (!old) return OkStatus();
+
+  if (!keeps_rows || changes.needs_rewrite) workspace_.RemoveAllRows(*old);
+  if (metadata != old->snapshot->metadata || changes.needs_rewrite) {
+    TUSK_TRY(warehouse::CompleteMetadata(&old->snapshot->metadata, &metadata));
+    workspace_.NoteColumnNames(*old, changes.new_names);
+    warehouse::ChangeMetadata(context, *old, std::move(metadata), kSubscriptionOperation);
+  }
+  return keeps_rows && changes.needs_rewrite ? RewriteRows(*old, changes.values) : OkStatus();
+}
+
+// One file at a time needs no more memory than writing that file did.
+Status Replica::RewriteRows(const warehouse::Target& old, const std::vector<std::string>& values) {
+  warehouse::Context& context = workspace_.context();
+  TUSK_ASSIGN(const warehouse::Target table, workspace_.Reload(old));
+  for (const tables::DataFile& file : old.snapshot->files) {
+    const std::vector<tables::DataFile> files{file};
+    Result<warehouse::Written> written = warehouse::WriteRows(
+        context, table,
+        "SELECT " + warehouse::FittedColumns(table, values) + " FROM " + warehouse::RowSource(context, old, &files) + " AS r");
+    if (IsErrorOfTable(written.status())) {
+      const sql::SqlError cause = sql::FromStatus(written.status());
+      return sql::Refuse(
+          cause.code,
+          "the rows of " + old.relation.schema + "." + old.relation.name + " do not fit the new columns: " + cause.message,
+          "Rename that table, and run ALTER SUBSCRIPTION ... REFRESH PUBLICATION.");
+    }
+    if (!written.ok()) return written.status();
+    warehouse::AddChange(context, table, std::move(*written), {}, kSubscriptionOperation);
+  }
   return OkStatus();
 }
 
-Status Replica::Redefine(const SourceTable& source, bool keeps_rows) {
-  TUSK_TRY(RedefineTable(source, false, keeps_rows));
-  if (options_.history) TUSK_TRY(RedefineTable(source, true, true));
+Status Replica::Alter(const SourceTable& source, const InitialValues& initial) {
+  TUSK_TRY(Open(false).status());
+  if (options_.history) TUSK_TRY(Open(true).status());
+  return Redefine(source, true, initial);
+}
+
+Status Replica::Redefine(const SourceTable& source, bool keeps_rows, const InitialValues& initial) {
+  TUSK_TRY(RedefineTable(source, false, keeps_rows, initial));
+  if (options_.history) TUSK_TRY(RedefineTable(source, true, true, initial));
   source_ = source;
   workspace_.DeleteReplacedFiles();
   return OkStatus();
@@ -208,12 +208,21 @@ Status Replica::Apply(const NetChanges& changes) {
     }
     return Append(lines);
   }
-  warehouse::Context& context = workspace_.context();
   TUSK_ASSIGN(const warehouse::Target table, Open(false));
   TUSK_ASSIGN(const StagedChanges staged, StagedChanges::Load(workspace_, table, changes, options_.history));
+  TUSK_TRY(staged.ApplyTo(table, "true",
+                          [this](const warehouse::Target& now, const StagedChanges& part) { return StoreChanges(now, part); }));
+  if (options_.history) {
+    TUSK_ASSIGN(const warehouse::Target history, Open(true));
+    TUSK_TRY(ApplyToHistory(workspace_, history, staged));
+  }
+  workspace_.DeleteReplacedFiles();
+  return OkStatus();
+}
+
+Status Replica::StoreChanges(const warehouse::Target& table, const StagedChanges& staged) {
   const bool has_feed = tables::HasChangeDataFeed(table.snapshot->protocol, table.snapshot->metadata);
-  TUSK_ASSIGN(const std::string old_rows,
-              staged.FindOldRows(warehouse::StoredRows(context, table, table.snapshot->files), has_feed));
+  TUSK_ASSIGN(const std::string old_rows, staged.FindOldRows(has_feed));
   std::string select = "SELECT o.tusk_file AS " + std::string(warehouse::kOldFileColumn) + ", o.file_row_number AS " +
                        std::string(warehouse::kOldRowColumn) +
                        ", CASE WHEN o.tusk_file IS NULL THEN 'i' WHEN s.role = 'c' THEN 'u' ELSE 'd' END AS " +
@@ -230,13 +239,7 @@ Status Replica::Apply(const NetChanges& changes) {
       const std::string rows,
       workspace_.Keep("changed", select + " FROM " + staged.rows() + " AS s LEFT JOIN " + old_rows +
                                      " AS o USING (entry) WHERE s.role = 'c' OR (s.role = 'd' AND o.tusk_file IS NOT NULL)"));
-  TUSK_TRY(workspace_.StoreChangedRows(table, rows, old_values));
-  if (options_.history) {
-    TUSK_ASSIGN(const warehouse::Target history, Open(true));
-    TUSK_TRY(ApplyToHistory(workspace_, history, staged));
-  }
-  workspace_.DeleteReplacedFiles();
-  return OkStatus();
+  return workspace_.StoreChangedRows(table, rows, old_values);
 }
 
 Status Replica::Truncate(int64_t time_us) {

@@ -8,6 +8,7 @@
 #include <string>
 
 #include "ingest/databases/capture/net_changes.h"
+#include "ingest/databases/capture/staged_changes.h"
 #include "ingest/databases/capture/subscription_options.h"
 #include "ingest/databases/capture/workspace.h"
 
@@ -21,7 +22,9 @@ class Replica {
 
   // Creates the tables or changes their columns. Without `keeps_rows`, the rows are removed, but their history stays open until
   // AlignHistoryAt is called.
-  Status Redefine(const SourceTable& source, bool keeps_rows);
+  Status Redefine(const SourceTable& source, bool keeps_rows, const InitialValues& initial = {});
+  // The same with the rows kept. It fails if somebody has altered or dropped one of the tables.
+  Status Alter(const SourceTable& source, const InitialValues& initial);
   // Fails if the table has rows, which a new copy would replace.
   Status CheckHasNoArchivedRows();
   // The history does not get these lines of COPY's text format.
@@ -38,9 +41,12 @@ class Replica {
   Result<std::optional<warehouse::Target>> FindOwn(bool of_history);
   // Fails unless the table has the columns of the source.
   Result<warehouse::Target> Open(bool of_history);
-  Status RedefineTable(const SourceTable& source, bool of_history, bool keeps_rows);
+  Status RedefineTable(const SourceTable& source, bool of_history, bool keeps_rows, const InitialValues& initial);
+  Status RewriteRows(const warehouse::Target& old, const std::vector<std::string>& values);
+  Status StoreChanges(const warehouse::Target& table, const StagedChanges& staged);
 
   Workspace& workspace_;
+  const std::string& subscription_id_;
   const SubscriptionOptions& options_;
   SourceTable source_;
   std::set<std::string> text_columns_;

@@ -9,11 +9,14 @@
 #include "common/base/time_text.h"
 #include "common/base/try.h"
 #include "common/text/sql_template.h"
+#include "sqlgateway/execution/warehouse/data_files.h"
+#include "sqlgateway/execution/warehouse/deletion_vectors.h"
 
 namespace tusk::databases::capture {
 namespace {
 
 constexpr int64_t kMicrosPerSecond = 1'000'000;
+constexpr size_t kMaxLargeRowsAtOnce = 2048;
 
 std::string NullFields(size_t count) {
   std::string fields;
@@ -84,6 +87,7 @@ Result<StagedChanges> StagedChanges::Load(Workspace& workspace, const warehouse:
 // Appends the columns c0, c1 ... and `unchanged`.
 void StagedChanges::AppendRow(std::string_view row, std::string* lines) {
   if (row.find(kUnchangedField) == row.npos) return (void)lines->append(row).append("\t\\N\n");
+  ++rows_with_unchanged_;
   std::string mask;
   for (const std::string_view field : SplitCopyFields(row)) {
     if (field == kUnchangedField) unchanged_columns_.insert(mask.size());
@@ -122,7 +126,8 @@ std::string StagedChanges::NewValue(size_t column) const {
   return "CASE WHEN substr(s.unchanged, " + std::to_string(column + 1) + ", 1) = '1' THEN o." + name + " ELSE s." + name + " END";
 }
 
-std::string StagedChanges::QueryOfOldRows(const std::string& stored, const std::string& columns) const {
+std::string StagedChanges::QueryOfOldRows(const std::string& candidates, const std::string& columns) const {
+  const std::string stored = "(SELECT * FROM " + candidates + " WHERE " + condition_ + ")";
   const SourceTable& table = changes_.table();
   const std::vector<size_t> key = IdentifyingColumns(table);
   std::string same_key, stored_key, staged_key;
@@ -146,21 +151,78 @@ std::string StagedChanges::QueryOfOldRows(const std::string& stored, const std::
          staged_key + ") AS \"tusk copy\" FROM " + wanted + ") AS s ON " + same_key + " AND r.\"tusk copy\" = s.\"tusk copy\"";
 }
 
-Result<std::string> StagedChanges::FindOldRows(const std::string& stored, bool wants_all_values, std::string columns) const {
+Status StagedChanges::ApplyTo(const warehouse::Target& table, const std::string& condition, const Store& store) const {
+  StagedChanges all = *this;
+  all.searched_ = table;
+  all.condition_ = condition;
+  // PostgreSQL leaves out only large values.
+  if (rows_with_unchanged_ > kMaxLargeRowsAtOnce) return all.ApplyByFile(store);
+  const warehouse::Transaction before = workspace_.context().transaction;
+  Status stored = store(table, all);
+  if (stored.ok() || sql::FromStatus(stored).code != sql::sqlstate::kOutOfMemory) return stored;
+  workspace_.context().transaction = before;
+  return all.ApplyByFile(store);
+}
+
+// The log does not tell how large the old rows are, but a file has a bounded size.
+Status StagedChanges::ApplyByFile(const Store& store) const {
+  warehouse::Context& context = workspace_.context();
+  const std::vector<tables::DataFile>& files = searched_.snapshot->files;
+  TUSK_ASSIGN(const std::string places,
+              workspace_.Keep("places", QueryOfOldRows(warehouse::StoredRows(context, searched_, files), "")));
+  TUSK_TRY(CheckFoundOnce(places));
+  const auto store_part = [&](std::vector<tables::DataFile> searched, const SqlArgument& url) -> Status {
+    StagedChanges part = *this;
+    part.files_ = std::move(searched);
+    TUSK_ASSIGN(
+        part.rows_,
+        workspace_.Keep(
+            "part", FormatSql("SELECT s.* FROM {} AS s LEFT JOIN {} AS p USING (entry) WHERE p.tusk_file IS NOT DISTINCT FROM {}",
+                              RawSql(rows_), RawSql(places), url)));
+    TUSK_ASSIGN(const warehouse::Target table, workspace_.Reload(searched_));
+    return store(table, part);
+  };
+  TUSK_ASSIGN(const auto urls, warehouse::ReadAllRows(context, "SELECT DISTINCT tusk_file FROM " + places));
+  for (const tables::DataFile& file : files) {
+    const std::string url = warehouse::UrlOfFile(searched_, file);
+    if (std::ranges::count(urls, std::vector<engine::Cell>{url}) > 0) TUSK_TRY(store_part({file}, SqlString(url)));
+  }
+  return store_part({}, RawSql("NULL"));
+}
+
+Result<std::string> StagedChanges::Candidates(sql::views::ViewQueries& queries) const {
+  const SourceTable& table = changes_.table();
+  if (files_ || table.key.empty())
+    return warehouse::StoredRows(queries.context(), searched_, files_.value_or(searched_.snapshot->files));
+  std::vector<sql::views::LookupKey> keys;
+  for (size_t i = 0; i < table.key.size(); ++i)
+    keys.push_back({SqlName(table.columns[table.key[i]].name).sql(), "k" + std::to_string(i)});
+  return workspace_.indexes().Candidates(queries, searched_, std::move(keys), rows_ + " WHERE lookup <> 'n'");
+}
+
+Result<std::string> StagedChanges::FindOldRows(bool wants_all_values, std::string columns) const {
   const SourceTable& table = changes_.table();
   for (size_t i = 0; i < table.columns.size(); ++i) {
     if (wants_all_values || unchanged_columns_.contains(i))
       columns += FormatSql(", r.{} AS c{}", SqlName(table.columns[i].name), i);
   }
-  TUSK_ASSIGN(const std::string found, workspace_.Keep("old", QueryOfOldRows(stored, columns)));
+  sql::views::ViewQueries queries(workspace_.context());
+  TUSK_ASSIGN(const std::string candidates, Candidates(queries));
+  TUSK_ASSIGN(const std::string found, workspace_.Keep("old", QueryOfOldRows(candidates, columns)));
+  TUSK_TRY(CheckFoundOnce(found));
+  if (!files_ && !table.key.empty()) TUSK_TRY(workspace_.indexes().NoteFoundRows(workspace_.context(), searched_, found));
+  return found;
+}
+
+Status StagedChanges::CheckFoundOnce(const std::string& found) const {
   const std::string miscounted =
       "SELECT s.entry FROM " + rows_ + " AS s LEFT JOIN " + found +
       " AS o USING (entry) WHERE s.lookup <> 'n' GROUP BY s.entry, s.lookup HAVING count(o.tusk_file) > 1 OR "
       "(count(o.tusk_file) = 0 AND s.lookup = 'r') LIMIT 1";
   TUSK_ASSIGN(const auto wrong, warehouse::ReadAllRows(workspace_.context(), miscounted));
-  if (!wrong.empty())
-    return MissingRow(table, changes_.entries().at(std::strtoull(wrong[0][0].value_or("").c_str(), nullptr, 10)).old_key);
-  return found;
+  if (wrong.empty()) return OkStatus();
+  return MissingRow(changes_.table(),
+                    changes_.entries().at(std::strtoull(wrong[0][0].value_or("").c_str(), nullptr, 10)).old_key);
 }
 
 Status ExplainMisfit(Workspace& workspace, const warehouse::Target& table, const SourceTable& source, std::string_view lines,
@@ -185,7 +247,7 @@ Status ExplainMisfit(Workspace& workspace, const warehouse::Target& table, const
     return sql::Refuse(cause.code,
                        "column \"" + column + "\" cannot store its value in the row " +
                            DescribeKey(source, KeyOfLine(source, lines)) + ": " + cause.message,
-                       "Store the column as text with ALTER SUBSCRIPTION ... SET (text_columns = '" + source.name.Text() + "." +
+                       "Add the column to the list of ALTER SUBSCRIPTION ... SET (text_columns = '" + source.name.Text() + "." +
                            column + "'), or correct the value and run ALTER SUBSCRIPTION ... REFRESH PUBLICATION.");
   }
   return error;

@@ -11,6 +11,8 @@
 // Errors: SQL errors. Thread: that of the workspace.
 #pragma once
 
+#include <functional>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -32,10 +34,15 @@ class StagedChanges {
   static Result<StagedChanges> Load(Workspace& workspace, const warehouse::Target& table, const NetChanges& changes,
                                     bool has_times);
 
+  // Calls `store` with these changes, whose old rows are those of the table that meet the condition. If they do not fit into memory,
+  // it calls it with the changes of one file at a time.
+  using Store = std::function<Status(const warehouse::Target& table, const StagedChanges& part)>;
+  Status ApplyTo(const warehouse::Target& table, const std::string& condition, const Store& store) const;
+
   const std::string& rows() const { return rows_; }
-  // Finds the old rows among `stored`, a FROM item as warehouse::StoredRows returns it. The result is a temporary table with the
+  // Finds the old rows of a part. The result is a temporary table with the
   // columns entry, tusk_file and file_row_number, then `columns` of the stored row `r`, and the unchanged ones or all of c0, c1 ...
-  Result<std::string> FindOldRows(const std::string& stored, bool wants_all_values, std::string columns = "") const;
+  Result<std::string> FindOldRows(bool wants_all_values, std::string columns = "") const;
   // Returns the value of a column in the staged row `s`, whose old row is `o`.
   std::string NewValue(size_t column) const;
 
@@ -44,13 +51,21 @@ class StagedChanges {
       : workspace_(workspace), table_(std::move(table)), changes_(changes) {}
   std::string Lines(bool has_times);
   void AppendRow(std::string_view row, std::string* lines);
-  std::string QueryOfOldRows(const std::string& stored, const std::string& columns) const;
+  Status CheckFoundOnce(const std::string& found) const;
+  Status ApplyByFile(const Store& store) const;
+  Result<std::string> Candidates(sql::views::ViewQueries& queries) const;
+  std::string QueryOfOldRows(const std::string& candidates, const std::string& columns) const;
 
   Workspace& workspace_;
   tables::SnapshotPtr table_;
   const NetChanges& changes_;
   std::string rows_;
   std::set<size_t> unchanged_columns_;
+  size_t rows_with_unchanged_ = 0;
+  // These say where the old rows of a part are. Without `files_`, they may be in any file.
+  warehouse::Target searched_;
+  std::string condition_;
+  std::optional<std::vector<tables::DataFile>> files_;
 };
 
 // Returns an error that names the first value among `lines` which its column cannot store, with the key of its row and the

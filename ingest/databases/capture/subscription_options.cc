@@ -17,23 +17,23 @@ Result<std::chrono::milliseconds> ParseCommitInterval(const std::string& value) 
   return InvalidArgument("invalid value for commit_interval: " + value + "; write a time from '10ms' to '1h'");
 }
 
-Result<std::set<std::string>> ParseTextColumns(const std::string& list) {
+}  // namespace
+
+Result<std::set<std::string>> ParseColumnList(const std::string& option, const std::string& list) {
   std::set<std::string> columns;
   std::istringstream items(list);
   for (std::string item; std::getline(items >> std::ws, item, ',');) {
     item.erase(item.find_last_not_of(' ') + 1);
     if (item.find('.') == item.npos)
-      return InvalidArgument("invalid value for text_columns: " + item + "; write TABLE.COLUMN or SCHEMA.TABLE.COLUMN");
+      return InvalidArgument("invalid value for " + option + ": " + item + "; write TABLE.COLUMN or SCHEMA.TABLE.COLUMN");
     columns.insert(item);
   }
   return columns;
 }
 
-}  // namespace
-
-std::set<std::string> SubscriptionOptions::TextColumnsOf(const TableName& table) const {
+std::set<std::string> ListedColumnsOf(const std::set<std::string>& list, const TableName& table) {
   std::set<std::string> columns;
-  for (const std::string& item : text_columns) {
+  for (const std::string& item : list) {
     for (const std::string& prefix : {table.Text() + ".", table.name + "."}) {
       if (!item.starts_with(prefix)) continue;
       columns.insert(item.substr(prefix.size()));
@@ -64,7 +64,7 @@ Result<SubscriptionOptions> ParseSubscriptionOptions(const std::map<std::string,
     } else if (name == "commit_interval") {
       TUSK_ASSIGN(parsed.commit_interval, ParseCommitInterval(value));
     } else if (name == "text_columns") {
-      TUSK_ASSIGN(parsed.text_columns, ParseTextColumns(value));
+      TUSK_ASSIGN(parsed.text_columns, ParseColumnList(name, value));
     } else if (name == "copy_data") {
       TUSK_ASSIGN(const bool copies, ParseBooleanOption(name, value));
       if (!copies) return InvalidArgument("copy_data = false is not supported, because changes need the rows that they change");

@@ -12,6 +12,11 @@
 
 namespace tusk::databases::capture {
 
+// Each item is TABLE.COLUMN or SCHEMA.TABLE.COLUMN.
+Result<std::set<std::string>> ParseColumnList(const std::string& option, const std::string& list);
+// The columns need not exist.
+std::set<std::string> ListedColumnsOf(const std::set<std::string>& list, const TableName& table);
+
 struct SubscriptionOptions {
   // If it is empty, the connection's scheme chooses the source.
   std::string source{};
@@ -19,12 +24,10 @@ struct SubscriptionOptions {
   std::string schema{};
   bool connects = true, history = false, deletion_vectors = true, change_data_feed = true;
   std::chrono::milliseconds commit_interval{500};
-  // Each is TABLE.COLUMN or SCHEMA.TABLE.COLUMN.
   std::set<std::string> text_columns{};
   std::map<std::string, std::string> of_source{};
 
-  // Returns the names of the table's columns that are stored as text. They need not exist.
-  std::set<std::string> TextColumnsOf(const TableName& table) const;
+  std::set<std::string> TextColumnsOf(const TableName& table) const { return ListedColumnsOf(text_columns, table); }
   TableName TargetOf(const TableName& table) const {
     return {!schema.empty() ? schema : !table.schema.empty() ? table.schema : "public", table.name};
   }

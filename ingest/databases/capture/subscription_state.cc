@@ -18,10 +18,26 @@ constexpr int64_t kStateFormat = 1;
 
 std::string StringAt(const boost::json::value& json, std::string_view key) { return std::string(json.at(key).as_string()); }
 
+boost::json::object JsonOfColumn(const SourceColumn& column) {
+  boost::json::object json{{"name", column.name}, {"type", column.type}, {"id", column.id}};
+  if (column.enum_type.name.empty()) return json;
+  json["enum_schema"] = column.enum_type.schema;
+  json["enum_name"] = column.enum_type.name;
+  json["labels"] = boost::json::array(column.labels.begin(), column.labels.end());
+  return json;
+}
+
+SourceColumn ColumnOfJson(const boost::json::value& json) {
+  SourceColumn column{StringAt(json, "name"), StringAt(json, "type"), json.at("id").as_int64()};
+  if (!json.as_object().contains("enum_name") || StringAt(json, "enum_name").empty()) return column;
+  column.enum_type = {StringAt(json, "enum_schema"), StringAt(json, "enum_name")};
+  for (const boost::json::value& label : json.at("labels").as_array()) column.labels.emplace_back(label.as_string());
+  return column;
+}
+
 boost::json::object JsonOfTable(const TableState& state) {
   boost::json::array columns;
-  for (const SourceColumn& column : state.table.columns)
-    columns.push_back(boost::json::object{{"name", column.name}, {"type", column.type}, {"id", column.id}});
+  for (const SourceColumn& column : state.table.columns) columns.push_back(JsonOfColumn(column));
   return {{"schema", state.table.name.schema},
           {"name", state.table.name.name},
           {"columns", std::move(columns)},
@@ -30,6 +46,7 @@ boost::json::object JsonOfTable(const TableState& state) {
           {"text_columns", boost::json::array(state.text_columns.begin(), state.text_columns.end())},
           {"error", state.error},
           {"archive_of", state.archive_of},
+          {"identity", state.identity},
           {"copied_rows", state.copied_rows}};
 }
 
@@ -39,8 +56,8 @@ TableState TableOfJson(const boost::json::value& json) {
                    .error = StringAt(json, "error"),
                    .copied_rows = json.at("copied_rows").as_int64()};
   if (json.as_object().contains("archive_of")) state.archive_of = StringAt(json, "archive_of");
-  for (const boost::json::value& column : json.at("columns").as_array())
-    state.table.columns.push_back({StringAt(column, "name"), StringAt(column, "type"), column.at("id").as_int64()});
+  if (json.as_object().contains("identity")) state.identity = StringAt(json, "identity");
+  for (const boost::json::value& column : json.at("columns").as_array()) state.table.columns.push_back(ColumnOfJson(column));
   for (const boost::json::value& column : json.at("key").as_array()) {
     state.table.key.push_back(static_cast<size_t>(column.as_int64()));
     if (state.table.key.back() >= state.table.columns.size()) throw std::out_of_range("a key has an unknown column");

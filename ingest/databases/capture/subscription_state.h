@@ -28,6 +28,8 @@ struct TableState {
   int64_t copied_rows = 0;
   // If the copy is an archive, this is the identity of the source's table. No new copy replaces an archive's rows.
   std::string archive_of{};
+  // That of the source's table to which the ids of the columns belong. Earlier releases have not stored it.
+  std::string identity{};
   bool operator==(const TableState&) const = default;
 };
 

@@ -13,9 +13,11 @@
 #include "sqlgateway/execution/warehouse/commit.h"
 #include "sqlgateway/execution/warehouse/copy_rows.h"
 #include "sqlgateway/execution/warehouse/data_files.h"
+#include "sqlgateway/execution/warehouse/deletion_vectors.h"
 #include "sqlgateway/execution/warehouse/delta_properties.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
 #include "sqlgateway/execution/warehouse/privilege_changes.h"
+#include "sqlgateway/execution/warehouse/table_properties.h"
 #include "sqlgateway/storage/tables/protocol_rules.h"
 
 namespace tusk::databases::capture {
@@ -60,8 +62,8 @@ bool IsErrorOfTable(const Status& status) {
   return error && std::ranges::count(kClasses, error->code.substr(0, 2)) > 0;
 }
 
-Workspace::Workspace(warehouse::Warehouse& warehouse, FieldsByType& known_types)
-    : context_(warehouse.NewContext(std::to_string(SecureRandom64()))), known_types_(known_types) {}
+Workspace::Workspace(warehouse::Warehouse& warehouse, FieldsByType& known_types, KeyIndexes& indexes)
+    : context_(warehouse.NewContext(std::to_string(SecureRandom64()))), known_types_(known_types), indexes_(indexes) {}
 
 Workspace::~Workspace() {
   DeleteReplacedFiles();
@@ -89,6 +91,8 @@ Result<std::vector<tables::Field>> Workspace::FieldsOf(const std::vector<SourceC
     }
     fields.push_back(known_types_.at(column.type));
     fields.back().name = column.name;
+    if (!column.enum_type.name.empty())
+      warehouse::SetUserType(warehouse::UserTypeUse{{column.enum_type.schema, column.enum_type.name}}, &fields.back());
   }
   return fields;
 }
@@ -113,8 +117,7 @@ Result<warehouse::Target> Workspace::Reload(const warehouse::Target& table) {
 Result<warehouse::Target> Workspace::Create(const TableName& name, tables::Metadata metadata) {
   metadata.name = name.name;
   TUSK_TRY(warehouse::CompleteMetadata(nullptr, &metadata));
-  TUSK_ASSIGN(const bool has_schema, context_.names.SchemaExists(name.schema));
-  if (!has_schema) context_.transaction.Add({warehouse::NameChange::Kind::kCreateSchema, name.schema, ""});
+  TUSK_TRY(CreateSchemaIfMissing(name.schema));
   const std::string folder = context_.names.PathForNew(name.schema);
   warehouse::TableChange& change = context_.transaction.Change(name.schema, name.name, folder, nullptr);
   change.protocol = tables::NeededProtocol(metadata, {});
@@ -124,26 +127,50 @@ Result<warehouse::Target> Workspace::Create(const TableName& name, tables::Metad
   return Reload({{name.schema, name.name, 1, context_.user, 0755, folder}, nullptr});
 }
 
+Status Workspace::CreateSchemaIfMissing(const std::string& schema) {
+  TUSK_ASSIGN(const bool exists, context_.names.SchemaExists(schema));
+  if (!exists) context_.transaction.Add({warehouse::NameChange::Kind::kCreateSchema, schema, ""});
+  return OkStatus();
+}
+
+void Workspace::NoteColumnNames(const warehouse::Target& table, const std::map<std::string, std::string>& new_names) {
+  column_names_.try_emplace({table.relation.schema, table.relation.name}, table.snapshot->metadata)
+      .first->second.Rename(new_names);
+}
+
 void Workspace::RemoveAllRows(const warehouse::Target& table) {
   std::vector<std::string> paths;
   for (const tables::DataFile& file : table.snapshot->files) paths.push_back(file.path);
   warehouse::AddChange(context_, table, {}, std::move(paths), kSubscriptionOperation);
 }
 
+// The rows of a commit's feed have no order, so it must not change a row twice.
+Result<bool> Workspace::ExtendsFeed(const warehouse::Target& table, const std::string& rows) {
+  if (!tables::HasChangeDataFeed(table.snapshot->protocol, table.snapshot->metadata)) return false;
+  const warehouse::TableChange* const change = context_.transaction.Find(table.relation.folder);
+  if (change == nullptr) return true;
+  if (change->change_files.empty() || change->metadata) return false;
+  TUSK_ASSIGN(const auto urls,
+              warehouse::ReadAllRows(context_, "SELECT DISTINCT " + std::string(warehouse::kOldFileColumn) + " FROM " + rows));
+  return std::ranges::none_of(change->added, [&](const tables::DataFile& file) {
+    return std::ranges::count(urls, std::vector<engine::Cell>{warehouse::UrlOfFile(table, file)}) > 0;
+  });
+}
+
 // The warehouse would scan the table once more for the old values of the change data feed, so the feed is written here.
 Status Workspace::StoreChangedRows(const warehouse::Target& table, const std::string& rows, const std::string& old_values) {
   const warehouse::ChangedRows changes{.rows = rows, .operation = kSubscriptionOperation};
   const sql::catalog::Relation& relation = table.relation;
-  // After an earlier change of the table, the commit finds the overall difference.
-  if (context_.transaction.Find(relation.folder) != nullptr ||
-      !tables::HasChangeDataFeed(table.snapshot->protocol, table.snapshot->metadata))
-    return warehouse::StoreChangedRows(context_, table, changes).status();
+  TUSK_ASSIGN(const bool extends_feed, ExtendsFeed(table, rows));
+  // Otherwise the commit finds the overall difference.
+  if (!extends_feed) return warehouse::StoreChangedRows(context_, table, changes).status();
   auto without_feed = std::make_shared<tables::Snapshot>(*table.snapshot);
   without_feed->metadata.configuration.erase(kChangeDataFeedProperty);
-  context_.transaction.Change(relation.schema, relation.name, relation.folder, table.snapshot);
+  const std::vector<tables::DataFile> earlier =
+      context_.transaction.Change(relation.schema, relation.name, relation.folder, table.snapshot).change_files;
   TUSK_ASSIGN(const uint64_t count, warehouse::StoreChangedRows(context_, {relation, std::move(without_feed)}, changes));
   warehouse::TableChange* const change = context_.transaction.Find(relation.folder);
-  if (count == 0) context_.transaction.Forget(relation.folder);
+  if (count == 0 && earlier.empty()) context_.transaction.Forget(relation.folder);
   if (count == 0 || change->removed.empty()) return OkStatus();
   const std::string kind(warehouse::kKindColumn);
   const auto select = [&](const std::string& values, const std::string& of_update, const std::string& otherwise,
@@ -156,6 +183,7 @@ Status Workspace::StoreChangedRows(const warehouse::Target& table, const std::st
                   context_, table,
                   select(old_values, "update_preimage", "delete", 'i') + " UNION ALL " +
                       select(warehouse::ColumnList(table.snapshot->metadata), "update_postimage", "insert", 'd')));
+  change->change_files.insert(change->change_files.end(), earlier.begin(), earlier.end());
   return OkStatus();
 }
 
@@ -199,6 +227,7 @@ void Workspace::DeleteReplacedFiles() {
 }
 
 void Workspace::Discard(const TableName& name) {
+  column_names_.erase(name);
   const auto& changes = context_.transaction.tables();
   const auto change = std::ranges::find_if(changes, [&name](const auto& one) { return name == TableName{one.schema, one.name}; });
   if (change == changes.end()) return;
@@ -214,6 +243,10 @@ Result<std::vector<std::string>> Workspace::Commit(const std::vector<dfs::Rename
   std::vector<std::string> folders;
   for (const warehouse::TableChange& change : context_.transaction.tables()) {
     if (change.base >= 0) folders.push_back(change.folder);
+  }
+  for (const auto& [name, columns] : column_names_) {
+    TUSK_ASSIGN(const std::optional<warehouse::Target> table, Find(name));
+    if (table) TUSK_TRY(columns.RewriteViews(context_, *table));
   }
   bool may_have_committed = false;
   context_.committing = [&may_have_committed] { may_have_committed = true; };

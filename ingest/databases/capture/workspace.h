@@ -11,6 +11,8 @@
 #include <vector>
 
 #include "ingest/databases/capture/change_source.h"
+#include "ingest/databases/capture/key_indexes.h"
+#include "ingest/databases/capture/view_columns.h"
 #include "sqlgateway/execution/warehouse/warehouse.h"
 
 namespace tusk::databases::capture {
@@ -27,12 +29,13 @@ using FieldsByType = std::map<std::string, tables::Field>;
 
 class Workspace {
  public:
-  Workspace(warehouse::Warehouse& warehouse, FieldsByType& known_types);
+  Workspace(warehouse::Warehouse& warehouse, FieldsByType& known_types, KeyIndexes& indexes);
   // Deletes the files that were written, unless a commit was tried.
   ~Workspace();
   Workspace(const Workspace&) = delete;
 
   warehouse::Context& context() { return context_; }
+  KeyIndexes& indexes() { return indexes_; }
 
   Result<std::vector<tables::Field>> FieldsOf(const std::vector<SourceColumn>& columns);
   // Returns the table as the batch has left it so far, or nothing if there is no relation of this name.
@@ -40,6 +43,9 @@ class Workspace {
   Result<warehouse::Target> Reload(const warehouse::Target& table);
   // Also creates the schema if there is none.
   Result<warehouse::Target> Create(const TableName& name, tables::Metadata metadata);
+  Status CreateSchemaIfMissing(const std::string& schema);
+  // Call this before any change of the table's columns. The views on it follow at the commit.
+  void NoteColumnNames(const warehouse::Target& table, const std::map<std::string, std::string>& new_names);
   void RemoveAllRows(const warehouse::Target& table);
   // `rows` is as in warehouse::ChangedRows. `old_values` is a select list with the columns that those rows had before.
   Status StoreChangedRows(const warehouse::Target& table, const std::string& rows, const std::string& old_values);
@@ -58,8 +64,13 @@ class Workspace {
   Result<std::vector<std::string>> Commit(const std::vector<dfs::RenameStep>& state_moves);
 
  private:
+  // Whether these changes can be added to the change files that the batch has written so far.
+  Result<bool> ExtendsFeed(const warehouse::Target& table, const std::string& rows);
+
   warehouse::Context context_;
   FieldsByType& known_types_;
+  KeyIndexes& indexes_;
+  std::map<TableName, ColumnNames> column_names_;
   std::set<std::string> written_files_, temporary_tables_;
 };
 

@@ -43,7 +43,7 @@ class PostgresSnapshot final : public SourceSnapshot {
     const auto found = tables_.find(table);
     if (found == tables_.end()) return NotFound(table.Text() + " is not published");
     if (found->second.is_rewritten) return Aborted(table.Text() + " has been truncated or rewritten while its copy began");
-    return Table{found->second.table, found->second.revision, found->second.provenance};
+    return Table{found->second.table, found->second.revision.Text(), found->second.provenance};
   }
 
   Status Copy(const SourceTable& table, const std::function<Status(Row)>& take) override {

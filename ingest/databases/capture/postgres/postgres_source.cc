@@ -2,15 +2,14 @@
 
 #include <algorithm>
 #include <cstdlib>
-#include <map>
 #include <sstream>
 #include <thread>
 #include <utility>
 
 #include "common/base/try.h"
 #include "common/text/sql_template.h"
+#include "ingest/databases/capture/postgres/logged_tables.h"
 #include "ingest/databases/capture/postgres/postgres_snapshot.h"
-#include "ingest/databases/capture/postgres/publication.h"
 #include "ingest/databases/capture/postgres/replication_stream.h"
 #include "ingest/databases/capture/subscription_options.h"
 
@@ -73,6 +72,8 @@ class PostgresSource final : public ChangeSource {
         slot_ = value;
       } else if (name == "create_slot") {
         TUSK_ASSIGN(creates_slot_, ParseBooleanOption(name, value));
+      } else if (name == "failover") {
+        TUSK_ASSIGN(survives_failover_, ParseBooleanOption(name, value));
       } else {
         return InvalidArgument("unrecognized or unsupported subscription parameter: \"" + name + "\"");
       }
@@ -85,7 +86,12 @@ class PostgresSource final : public ChangeSource {
     TUSK_ASSIGN(Address address, ParseAddress(options.connection));
     TUSK_ASSIGN(address_, RestrictAddress(std::move(address), options.allowed_hosts));
     TUSK_ASSIGN(session_, PostgresSession::Open(address_, PostgresSession::Use::kQueries));
-    if (PQserverVersion(session_->connection().handle()) >= kOldestVersion) return OkStatus();
+    tables_ = std::make_unique<LoggedTables>(*session_, publications_);
+    const int version = PQserverVersion(session_->connection().handle());
+    if (version < kPostgres17 && survives_failover_ == true)
+      return FailedPrecondition("failover = true needs PostgreSQL 17 at the source");
+    if (version < kPostgres17) survives_failover_.reset();
+    if (version >= kOldestVersion) return OkStatus();
     return FailedPrecondition(DisplayName(address_) + " is older than PostgreSQL 13; use source = 'polling'");
   }
 
@@ -94,7 +100,8 @@ class PostgresSource final : public ChangeSource {
     TUSK_ASSIGN(const auto session, PostgresSession::Open(address_, PostgresSession::Use::kReplication));
     if (!creates_slot_) return CheckSlot(std::nullopt).status();
     return session
-        ->Query(FormatSql("CREATE_REPLICATION_SLOT {} LOGICAL pgoutput NOEXPORT_SNAPSHOT", SqlName(slot_)),
+        ->Query(FormatSql("CREATE_REPLICATION_SLOT {} LOGICAL pgoutput {}", SqlName(slot_),
+                          RawSql(survives_failover_ == true ? "(SNAPSHOT 'nothing', FAILOVER)" : "NOEXPORT_SNAPSHOT")),
                 PostgresSession::Wait::kPatiently)
         .status();
   }
@@ -106,11 +113,7 @@ class PostgresSource final : public ChangeSource {
   }
 
   Result<std::optional<std::vector<ListedTable>>> ListTables() override {
-    TUSK_ASSIGN(tables_, ReadPublishedTables(*session_, publications_));
-    std::vector<ListedTable> listed;
-    for (const auto& [oid, table] : tables_)
-      listed.push_back({table.table.name, table.revision, table.warning, table.provenance, table.table});
-    for (auto& [oid, relation] : relations_) relation.is_checked = false;
+    TUSK_ASSIGN(std::vector<ListedTable> listed, tables_->List());
     return std::optional(std::move(listed));
   }
 
@@ -124,6 +127,11 @@ class PostgresSource final : public ChangeSource {
     std::string names;
     for (const std::string& name : publications_) names += (names.empty() ? "" : ",") + text::QuoteSqlName(name);
     TUSK_ASSIGN(auto session, PostgresSession::Open(address_, PostgresSession::Use::kReplication));
+    if (survives_failover_) {
+      const SqlArgument value = RawSql(*survives_failover_ ? "true" : "false");
+      TUSK_TRY(
+          QueryWhenSlotIsFree(*session, FormatSql("ALTER_REPLICATION_SLOT {} (FAILOVER {})", SqlName(slot_), value)).status());
+    }
     TUSK_TRY(
         QueryWhenSlotIsFree(*session, FormatSql("START_REPLICATION SLOT {} LOGICAL {} (proto_version '1', publication_names {})",
                                                 SqlName(slot_), RawSql(pgoutput::LsnText(position_.last.lsn)), SqlString(names)))
@@ -163,7 +171,7 @@ class PostgresSource final : public ChangeSource {
         is_in_transaction &= message->kind != Message::Kind::kCommit;
         if (!is_in_transaction) advance(message->lsn);
       } else {
-        TUSK_TRY(Deliver(*message, sink));
+        TUSK_TRY(tables_->Deliver(*message, sink));
       }
       if (!is_in_transaction && !begun_ && std::chrono::steady_clock::now() >= limit.deadline) break;
     }
@@ -176,20 +184,23 @@ class PostgresSource final : public ChangeSource {
   }
 
   Result<std::optional<int64_t>> RetainedLogBytes() override {
-    TUSK_ASSIGN(const auto rows, session_->Query("SELECT " + std::string(kEndOfLog) + " - restart_lsn" + FromSlot()));
+    TUSK_ASSIGN(const auto rows,
+                session_->Query("SELECT " + std::string(kEndOfLog) + " - restart_lsn, " + kEndOfLog + FromSlot()));
     if (rows.empty() || rows[0][0].empty()) return std::optional<int64_t>();
+    if (!BehindSince()) {
+      awaited_ = pgoutput::ParseLsn(rows[0][1]).value_or(0);
+      awaited_since_ = std::chrono::steady_clock::now();
+    }
     return std::optional<int64_t>(std::strtoll(rows[0][0].c_str(), nullptr, 10));
+  }
+
+  std::optional<std::chrono::steady_clock::time_point> BehindSince() const override {
+    return position_.lsn < awaited_ ? std::optional(awaited_since_) : std::nullopt;
   }
 
  private:
   static constexpr const char* kEndOfLog =
       "CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_flush_lsn() END";
-
-  struct Relation {
-    std::vector<pgoutput::RelationColumn> columns{};
-    // Whether the columns have been found to fit those in `tables_`.
-    bool is_checked = false;
-  };
 
   std::string FromSlot() const {
     return FormatSql(" FROM pg_replication_slots WHERE slot_name = {} AND database = current_database()", SqlString(slot_));
@@ -237,7 +248,7 @@ class PostgresSource final : public ChangeSource {
         is_in_transaction &= message->kind != Message::Kind::kCommit;
         if (!is_in_transaction) reached = message->lsn;
       } else if (message->kind == Message::Kind::kRelation) {
-        relations_[message->relation] = {message->columns};
+        tables_->TakeRelation(*message);
       }
     }
     if (is_same && !expects_last) return OkStatus();
@@ -245,62 +256,18 @@ class PostgresSource final : public ChangeSource {
                     " has other transactions than the subscription has applied, as after a restore from a backup");
   }
 
-  // An archive cannot be copied again, so it also takes the rows from before and after columns were added at the end.
-  Result<bool> FitsTable(uint32_t oid, const Relation& relation) {
-    PublishedTable& table = tables_.at(oid);
-    if (relation.is_checked || relation.columns == table.logged_columns) return true;
-    if (!table.provenance.omits_changes) return false;
-    TUSK_ASSIGN(const PublishedTables current, ReadPublishedTables(*session_, publications_));
-    if (!current.contains(oid) || current.at(oid).table.name != table.table.name) return false;
-    table = current.at(oid);
-    return std::ranges::mismatch(relation.columns, table.logged_columns).in1 == relation.columns.end();
-  }
-
-  // A table that is missing from `tables_` is new or gone, and the next ListTables tells which.
-  Status Deliver(const Message& message, ChangeSink& sink) {
-    if (message.kind == Message::Kind::kOther) return OkStatus();
-    if (message.kind == Message::Kind::kRelation) return relations_[message.relation] = {message.columns}, OkStatus();
-    for (const uint32_t oid : message.truncated) {
-      if (tables_.contains(oid)) TUSK_TRY(sink.Truncate(tables_.at(oid).table.name));
-    }
-    const auto published = tables_.find(message.relation);
-    if (message.kind == Message::Kind::kTruncate || published == tables_.end()) return OkStatus();
-    const SourceTable& table = published->second.table;
-    Relation& relation = relations_[message.relation];
-    TUSK_ASSIGN(relation.is_checked, FitsTable(message.relation, relation));
-    if (!relation.is_checked) return sink.CopyAgain(table.name), OkStatus();
-    if (relation.columns.size() == table.columns.size()) return DeliverRow(table, message, sink);
-    Message padded = message;
-    if (!padded.row.empty()) padded.row.resize(table.columns.size());
-    if (!padded.old_row.empty()) padded.old_row.resize(table.columns.size());
-    return DeliverRow(table, padded, sink);
-  }
-
-  static Status DeliverRow(const SourceTable& table, const Message& message, ChangeSink& sink) {
-    if (message.kind == Message::Kind::kInsert) {
-      // An update that brings a row into the row filter comes as an insertion, but without its unchanged TOASTed values.
-      if (std::ranges::count(message.row, Value::Kind::kUnchanged, &Value::kind) > 0)
-        return sink.CopyAgain(table.name), OkStatus();
-      return sink.Insert(table, message.row);
-    }
-    if (table.key.empty() && !message.is_old_row_whole) {
-      sink.Fail(table.name,
-                "the table has no key, and PostgreSQL has not sent the whole old row of a change; give it and its "
-                "partitions REPLICA IDENTITY FULL, and run ALTER SUBSCRIPTION ... REFRESH PUBLICATION");
-      return OkStatus();
-    }
-    return message.kind == Message::Kind::kUpdate ? sink.Update(table, message.old_row, message.row)
-                                                  : sink.Delete(table, message.old_row);
-  }
-
   Address address_;
   std::string slot_;
   std::vector<std::string> publications_;
   bool creates_slot_ = true;
+  // Without the option, the slot stays as it is.
+  std::optional<bool> survives_failover_;
   std::unique_ptr<PostgresSession> session_;
   std::unique_ptr<ReplicationStream> stream_;
-  PublishedTables tables_;
-  std::map<uint32_t, Relation> relations_;
+  std::unique_ptr<LoggedTables> tables_;
+  // An end of the log, and when it was measured.
+  Lsn awaited_ = 0;
+  std::chrono::steady_clock::time_point awaited_since_;
   // All transactions up to here have been delivered.
   LogPosition position_;
   // A transaction whose Begin has been received, but not delivered.

@@ -6,10 +6,12 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "ingest/databases/capture/postgres/pgoutput.h"
+#include "ingest/databases/capture/postgres/revision.h"
 #include "ingest/databases/capture/postgres/session.h"
 
 namespace tusk::databases::capture {
@@ -18,7 +20,11 @@ struct PublishedTable {
   SourceTable table{};
   // The columns as a Relation message describes them.
   std::vector<pgoutput::RelationColumn> logged_columns{};
-  std::string revision{}, warning{};
+  TableRevision revision{};
+  InitialValues initial_values{};
+  // The oids of the table and its partitions.
+  std::set<uint32_t> parts{};
+  std::string warning{};
   // A condition, or an empty text.
   std::string row_filter{};
   bool is_partitioned = false;

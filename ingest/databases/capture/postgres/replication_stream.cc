@@ -62,6 +62,8 @@ Status ReplicationStream::EndOfStream() {
   const Status ended = session_->EndCopy();
   // A publication must have existed when the changes were made, and the log's files must still be there.
   if (session_->sqlstate() == "42704" || session_->sqlstate() == "58P01") return NotFound(ended.message());
+  // A value that the server cannot convert, filter or send stays in its log.
+  if (session_->sqlstate().starts_with("22") || session_->sqlstate().starts_with("54")) return NotFound(ended.message());
   return ended.ok() ? Unavailable("PostgreSQL has ended the replication, as it does when it shuts down") : ended;
 }
 

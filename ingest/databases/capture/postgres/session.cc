@@ -11,8 +11,9 @@ namespace {
 
 constexpr const char* kConnectTimeoutSeconds = "15";
 // A policy must fail a copy rather than hide rows. The search path decides how some values and types are written.
+// While the server decodes changes that it does not send, it answers only after half of wal_sender_timeout.
 constexpr const char* kSessionSettings =
-    "SET statement_timeout = 0; SET lock_timeout = 0; SET idle_in_transaction_session_timeout = 0; SET row_security = off; "
+    "SET statement_timeout = 0; SET lock_timeout = 0; SET wal_sender_timeout = '20s'; SET row_security = off; "
     "SET search_path = ''; SET jit = off; SET client_min_messages = error";
 
 }  // namespace
@@ -25,6 +26,7 @@ Result<std::unique_ptr<PostgresSession>> PostgresSession::Open(const Address& ad
   own.options.try_emplace("connect_timeout", kConnectTimeoutSeconds);
   if (use == Use::kReplication) own.options["replication"] = "database";
   TUSK_ASSIGN(auto connection, PostgresConnection::Open(own, DisplayName(address)));
+  TUSK_TRY(connection->LiftTimeLimits());
   std::unique_ptr<PostgresSession> session(new PostgresSession(address, std::move(connection)));
   TUSK_TRY(session->Query(kSessionSettings).status());
   return session;

@@ -1,6 +1,7 @@
 """Subscriptions to MariaDB, or with TUSK_TEST_MYSQL=1 to MySQL. Expected rows are the source's own answers."""
 import hashlib
 import os
+import re
 import signal
 
 import selection
@@ -86,14 +87,39 @@ class Binlog(BinlogCase):
     def test_the_history_keeps_the_values_of_renamed_columns(self):
         self.write("CREATE TABLE t (id int PRIMARY KEY, a text, b text, c text); INSERT INTO t VALUES (1, 'a', 'b', 'c')")
         self.subscribe(options=", history")
-        # MariaDB logs whole seconds, and a version that ends in the second of its copy is left out.
-        self.write("DO SLEEP(1); UPDATE t SET id = 2")
+        self.write("UPDATE t SET id = 2")
         self.catch_up()
         for change, old_row in (("ALTER TABLE t CHANGE A `first` text", "1|a|b|c"), ("ALTER TABLE t RENAME COLUMN b TO c, RENAME COLUMN c TO b", "1|a|b|c"),
                                 ("ALTER TABLE t DROP b; ALTER TABLE t CHANGE COLUMN c b text, ADD c text; ALTER TABLE t RENAME COLUMN `first` TO a", "1|a|b|")):
             self.write(change)
             self.assert_same("t")
             self.assertEqual(self.rows("SELECT * FROM t_history WHERE id = 1"), [f"{old_row}|{self.rows('SELECT valid_from, valid_to FROM t_history WHERE id = 1')[0]}"])
+
+    def test_the_history_keeps_versions_of_one_second_and_after_a_future_time(self):
+        self.write("CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 0)")
+        self.subscribe(options=", history")
+        self.write("UPDATE t SET n = 1; SET timestamp = unix_timestamp() + 86400; UPDATE t SET n = 2; SET timestamp = DEFAULT; UPDATE t SET n = 3; UPDATE t SET n = 4")
+        self.catch_up()
+        self.assertEqual(self.rows("SELECT n FROM t_history WHERE valid_from < now() ORDER BY valid_from"), list("01234"))
+
+    @only_mariadb
+    def test_the_history_follows_an_alter_in_two_phases_once(self):
+        self.write("CREATE TABLE t (id int PRIMARY KEY, a int, b int); INSERT INTO t VALUES (1, 2, 3)")
+        self.subscribe(options=", history")
+        self.write("SET binlog_alter_two_phase = ON; ALTER TABLE t CHANGE a old int, CHANGE b a int")
+        self.catch_up()
+        self.assertEqual(self.rows("SELECT old, a FROM t_history"), ["2|3"])
+
+    def test_the_advice_for_a_zero_byte_works(self):
+        self.write("CREATE TABLE t (id int PRIMARY KEY, v varchar(9) CHARACTER SET latin1); INSERT INTO t VALUES (1, 'a')")
+        self.subscribe(options=", history")
+        self.write("INSERT INTO t VALUES (2, 'ä\\0')")
+        self.await_text(lambda: self.table_status("t"), "^stopped.*id = 2 has a zero byte")
+        self.alter(re.search(r"SET \(.*?\)", self.table_status("t"))[0])
+        self.await_text(lambda: self.table_status("t"), "^ready")
+        self.write("INSERT INTO t VALUES (3, 'ä\\0')")
+        self.catch_up()
+        self.assertEqual(self.rows("SELECT v FROM t_history ORDER BY id"), ["\\x61", "\\xc3a400", "\\xc3a400"])
 
     def test_other_tables_ddl_and_indexes_copy_nothing(self):
         self.write("CREATE TABLE t (id int PRIMARY KEY, v int)")

@@ -19,11 +19,10 @@ TEST(BinlogSettings, RequireThatAReplicaLogsWhatItReceives) {
   EXPECT_THAT(CheckSettings(Flavor::kMariaDb, replica).message(), testing::HasSubstr("log_slave_updates=ON"));
 }
 
-TEST(BinlogSettings, RefuseADatabaseThatIsFilteredOut) {
-  EXPECT_TRUE(CheckLogFilters("shop", "", "workshop,mysql").ok());
-  EXPECT_TRUE(CheckLogFilters("shop", "a,shop", "shop").ok());
-  EXPECT_FALSE(CheckLogFilters("shop", "shops", "").ok());
-  EXPECT_FALSE(CheckLogFilters("shop", "", "a,shop").ok());
+TEST(BinlogSettings, RefuseAnyFilter) {
+  EXPECT_TRUE(CheckLogFilters("", "").ok());
+  EXPECT_FALSE(CheckLogFilters("shop", "").ok());
+  EXPECT_FALSE(CheckLogFilters("", "mysql").ok());
 }
 
 }  // namespace

@@ -1,0 +1,42 @@
+// Decides which files of a subscription's tables get an index from key to row (sqlgateway/views/row_lookup.h).
+//
+// These are the large files in which a row has changed. The engine skips most others by the range of their keys.
+// Errors: SQL errors. Thread: one. Owner: it outlives the batches, but not the engine.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "sqlgateway/views/row_lookup.h"
+
+namespace tusk::databases::capture {
+
+class KeyIndexes {
+ public:
+  // Returns a FROM item as warehouse::StoredRows does, with at least the rows whose keys are in `probes`, another FROM item.
+  Result<std::string> Candidates(sql::views::ViewQueries& queries, const sql::warehouse::Target& table,
+                                 std::vector<sql::views::LookupKey> keys, const std::string& probes);
+  // `found` is a FROM item with the column tusk_file.
+  Status NoteFoundRows(sql::warehouse::Context& context, const sql::warehouse::Target& table, const std::string& found);
+
+ private:
+  static constexpr sql::views::IndexPolicy kPolicy{.min_rows = 20'000, .scans_before_indexing = 0};
+  struct Table {
+    // An index has the columns with which it was built.
+    std::vector<sql::tables::Field> fields{};
+    sql::views::RowLookup lookup{kPolicy};
+    // The sizes of the files that have an index or will get one, by their paths.
+    std::map<std::string, uint64_t> chosen{};
+  };
+
+  Table& Of(const sql::warehouse::Target& table);
+  uint64_t ChosenBytes() const;
+
+  // Both are by the table's directory.
+  std::map<std::string, Table> tables_;
+  std::set<std::string> too_wide_;
+};
+
+}  // namespace tusk::databases::capture
