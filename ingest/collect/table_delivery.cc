@@ -70,11 +70,10 @@ Status TableDelivery::CheckLastStream() const {
   const auto stream = client_.GetStream(place_->stream);
   if (IsRetryable(stream.status().code())) return stream.status();
   if (stream.ok() && stream->rows < place_->offset) WarnOfLostRows(place_->offset - stream->rows);
-  if (stream.status().code() == Code::kNotFound) {
-    warn_(NotFound("the last stream into " + flow_.table +
-                   " has expired, or its table was dropped or restored; after a restore, "
-                   "load the records since the backup again"));
-  }
+  // This is usual after a long pause, so it does not change the exit code.
+  LOG_IF(WARNING, stream.status().code() == Code::kNotFound)
+      << "the last stream into " << flow_.table
+      << " has expired, or its table was dropped or restored; after a restore, load the records since the backup again";
   return OkStatus();
 }
 

@@ -66,13 +66,15 @@ def await_copied(cluster, count):
     wait_until(lambda: cluster.csv_rows("TABLE copied ORDER BY id") == expected, "the subscription's rows", interval=0.5, retry_on=(CommandFailed,))
 
 
-def collect_line(cluster, directory):
+def collect_line(cluster, directory, fails=False):
     """Returns the collector's warnings."""
     (directory / "collect.toml").write_text(f'spool = "{directory}/spool"\n[flows.files]\nfiles = "{directory}/app.log"\nto = "/logs"\n'
                                             f'[flows.rows]\nfiles = "{directory}/app.log"\ntable = "logged"\n')
     with (directory / "app.log").open("a") as log:
         log.write("a line\n")
-    return cluster.expect("tusk", "collect", directory / "collect.toml", "--once").stderr
+    done = cluster.run("tusk", "collect", directory / "collect.toml", "--once")
+    assert (done.returncode != 0) == fails, done.stderr
+    return done.stderr
 
 
 class LostCluster(unittest.TestCase):
@@ -140,7 +142,7 @@ class LostCluster(unittest.TestCase):
             self.assertNotEqual(new.sql("ann", "SELECT count(*) FROM credits"), "0")
             self.assertIn("42501", new.psql("ann", "DELETE FROM credits").stderr)
             self.assertEqual(new.csv_rows("SELECT round(predicted_y) FROM ML.PREDICT(MODEL line, (SELECT 50 AS x))"), ["100"])
-            warnings = collect_line(new, logs)
+            warnings = collect_line(new, logs, fails=True)
             self.assertIn("has been restored from a backup", warnings)
             self.assertRegex(warnings, "logged .*restore")
             self.assertNotIn("restore", collect_line(new, logs))
