@@ -134,7 +134,14 @@ Status Batch::Change(const SourceTable& table, const Function& change) {
   if (const Status changed = change(pending->second); !changed.ok()) return StopOnError(table.name, changed);
   ++next_.changes;
   pending_bytes_ += pending->second.bytes() - bytes_before;
-  return pending_bytes_ < kMaxPendingBytes ? OkStatus() : Flush();
+  // A vector of wide rows must fit into the engine's memory.
+  const NetChanges& changes = pending->second;
+  const bool is_wide = changes.entries().size() < kVectorRows && changes.bytes() >= 2 * kWidePieceBytes;
+  if (pending_bytes_ < kMaxPendingBytes && !is_wide) return OkStatus();
+  with_.workspace.ExpectMoreChanges(true);
+  Status flushed = Flush();
+  with_.workspace.ExpectMoreChanges(false);
+  return flushed;
 }
 
 Status Batch::Insert(const SourceTable& table, Row row) {

@@ -7,7 +7,6 @@
 
 #include "common/base/clock.h"
 #include "common/base/try.h"
-#include "ingest/databases/capture/maintenance.h"
 #include "sqlgateway/storage/tables/checkpoint.h"
 
 namespace tusk::databases::capture {
@@ -211,7 +210,7 @@ Status Follower::Commit(Workspace& workspace, const Batch& batch) {
   });
   if (is_started_) TUSK_TRY(source_->Confirm(state_.position));
   changed_since_vacuum_.insert(changed.begin(), changed.end());
-  WarnOfMaintenance(with_.directory, CompactSmallFiles(with_.warehouse, changed));
+  WarnOfMaintenance(with_.directory, CompactSmallFiles(with_.warehouse, changed, too_wide_));
   VacuumIfDue();
   return OkStatus();
 }

@@ -15,6 +15,7 @@
 
 #include "ingest/databases/capture/batch.h"
 #include "ingest/databases/capture/job_control.h"
+#include "ingest/databases/capture/maintenance.h"
 
 namespace tusk::databases::capture {
 
@@ -60,6 +61,7 @@ class Follower {
   SubscriptionState state_;
   FieldsByType known_types_;
   KeyIndexes indexes_;
+  FilesByTable too_wide_;
   std::map<TableName, std::string> warnings_;
   std::set<std::string> changed_since_vacuum_;
   bool is_started_ = false, is_lost_ = false, is_reset_ = false;

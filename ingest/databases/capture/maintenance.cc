@@ -1,5 +1,7 @@
 #include "ingest/databases/capture/maintenance.h"
 
+#include <algorithm>
+
 #include "common/base/clock.h"
 #include "common/base/random.h"
 #include "common/base/try.h"
@@ -14,13 +16,22 @@ namespace {
 
 constexpr uint64_t kMaxRowsOfSmallFile = 100'000;
 
-Status CompactTable(warehouse::Context& context, const std::string& folder) {
+Status CompactTable(warehouse::Context& context, const std::string& folder, std::set<std::string>& too_wide) {
   TUSK_ASSIGN(const tables::SnapshotPtr table, context.catalog.Snapshot(folder));
   tables::Snapshot small = *table;
-  std::erase_if(small.files, [](const tables::DataFile& file) { return tables::RowsOf(file) > kMaxRowsOfSmallFile; });
+  std::erase_if(too_wide, [&](const std::string& path) {
+    return !std::ranges::binary_search(table->files, path, {}, &tables::DataFile::path);
+  });
+  std::erase_if(small.files, [&](const tables::DataFile& file) {
+    return tables::RowsOf(file) > kMaxRowsOfSmallFile || too_wide.contains(file.path);
+  });
   const warehouse::Target target{{"", table->metadata.name, 1, context.user, 0755, folder}, table};
-  for (const auto& files : warehouse::CompactionCandidates(small))
-    TUSK_TRY(warehouse::CompactFiles(context, target, files, "OPTIMIZE"));
+  for (const auto& files : warehouse::CompactionCandidates(small)) {
+    Status compacted = warehouse::CompactFiles(context, target, files, "OPTIMIZE");
+    if (compacted.ok()) continue;
+    if (sql::FromStatus(compacted).code != sql::sqlstate::kOutOfMemory) return compacted;
+    for (const tables::DataFile& file : files) too_wide.insert(file.path);
+  }
   return OkStatus();
 }
 
@@ -32,11 +43,11 @@ Status VacuumTable(sql::catalog::Catalog& catalog, const std::string& folder) {
 
 }  // namespace
 
-Status CompactSmallFiles(warehouse::Warehouse& warehouse, const std::vector<std::string>& folders) {
+Status CompactSmallFiles(warehouse::Warehouse& warehouse, const std::vector<std::string>& folders, FilesByTable& too_wide) {
   warehouse::Context context = warehouse.NewContext(std::to_string(SecureRandom64()));
   Status compacted;
   for (const std::string& folder : folders) {
-    if (compacted.ok()) compacted = CompactTable(context, folder);
+    if (compacted.ok()) compacted = CompactTable(context, folder, too_wide[folder]);
   }
   if (compacted.ok()) compacted = warehouse::Commit(context);
   context.transaction.Clear();

@@ -159,7 +159,7 @@ Result<bool> Workspace::ExtendsFeed(const warehouse::Target& table, const std::s
 
 // The warehouse would scan the table once more for the old values of the change data feed, so the feed is written here.
 Status Workspace::StoreChangedRows(const warehouse::Target& table, const std::string& rows, const std::string& old_values) {
-  const warehouse::ChangedRows changes{.rows = rows, .operation = kSubscriptionOperation};
+  const warehouse::ChangedRows changes{.rows = rows, .operation = kSubscriptionOperation, .expects_more = expects_more_};
   const sql::catalog::Relation& relation = table.relation;
   TUSK_ASSIGN(const bool extends_feed, ExtendsFeed(table, rows));
   // Otherwise the commit finds the overall difference.

@@ -47,6 +47,8 @@ class Workspace {
   // Call this before any change of the table's columns. The views on it follow at the commit.
   void NoteColumnNames(const warehouse::Target& table, const std::map<std::string, std::string>& new_names);
   void RemoveAllRows(const warehouse::Target& table);
+  // As in warehouse::ChangedRows.
+  void ExpectMoreChanges(bool expects) { expects_more_ = expects; }
   // `rows` is as in warehouse::ChangedRows. `old_values` is a select list with the columns that those rows had before.
   Status StoreChangedRows(const warehouse::Target& table, const std::string& rows, const std::string& old_values);
 
@@ -70,6 +72,7 @@ class Workspace {
   warehouse::Context context_;
   FieldsByType& known_types_;
   KeyIndexes& indexes_;
+  bool expects_more_ = false;
   std::map<TableName, ColumnNames> column_names_;
   std::set<std::string> written_files_, temporary_tables_;
 };

@@ -77,7 +77,8 @@ class ChangeWriter {
     const uint64_t hidden = hidden_before + lost_rows;
     const std::optional<uint64_t> rows = tables::ReadStats(file, {}).rows;
     if (rows == hidden) return OkStatus();
-    (may_stay && rows && hidden * 2 < *rows && hidden <= kMaxHiddenRows ? kept_ : rewritten_).push_back(file);
+    (may_stay && rows && (hidden * 2 < *rows || changes_.expects_more) && hidden <= kMaxHiddenRows ? kept_ : rewritten_)
+        .push_back(file);
     return OkStatus();
   }
 

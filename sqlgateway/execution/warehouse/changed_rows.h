@@ -25,6 +25,9 @@ struct ChangedRows {
   bool depends_on_all_rows = false;
   // This is set if the tasks of a job can read `rows`.
   WriteRunner runner{};
+  // If the transaction will change more rows, a file keeps a deletion vector however few rows it has left. Otherwise those would
+  // join the new rows, which each further change would then write again.
+  bool expects_more = false;
 };
 
 // Writes the files, records them in the transaction, and returns the number of changed rows.

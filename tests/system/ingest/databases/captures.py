@@ -68,8 +68,7 @@ class CaptureCase(unittest.TestCase):
         return [result.fname(column) for column in range(result.nfields)], sorted(rows, key=repr)
 
     def await_stop(self, table):
-        wait_until(lambda: self.table_status(table)[0] == "stopped", f"{table} to stop")
-        return self.table_status(table)[1]
+        return wait_until(lambda: (status := self.table_status(table))[0] == "stopped" and status[1], f"{table} to stop")
 
     def refresh(self, table):
         self.tusk(f"ALTER SUBSCRIPTION {self.name} REFRESH PUBLICATION")
