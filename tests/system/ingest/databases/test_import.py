@@ -177,7 +177,7 @@ class Imports(PostgresImports):
         self.assertEqual(self.cluster.tusk(*command, "--exclude-tables", "w2"), 'rows imported into "w1": 1\nrows imported into "w3": 100\n')
 
     def test_common_mistakes_get_their_remedy(self):
-        self.source.query('CREATE SCHEMA app; CREATE TABLE app._migrations (id int); CREATE TABLE app.".type-x" (id int)')
+        self.source.query('CREATE SCHEMA app; CREATE TABLE app._migrations (id int); CREATE TABLE app."_Migrations" (id int)')
         self.assertIn("give its schema with --schema", self.refused("app._migrations"))
         self.assertIn("--exclude-tables", self.cluster.refused(*self.command("--schema", "app", tool="import-all-tables")))
 
