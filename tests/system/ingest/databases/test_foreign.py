@@ -342,12 +342,12 @@ class Foreign(unittest.TestCase):
 
     def test_conditions_are_applied_at_the_source_with_the_same_answers(self):
         self.link("""CREATE TABLE asked AS SELECT i AS id, (i / 4.0)::numeric(9,2) AS price, date '2026-01-01' + i AS day, to_timestamp(i * 3600) AS at,
-            md5(i::text)::uuid AS tag, 'n' || i AS name FROM generate_series(0, 99) i; CREATE VIEW guarded AS SELECT *, 1 / id AS guard FROM asked;
-            CREATE MATERIALIZED VIEW unfilled AS TABLE asked WITH NO DATA""", "asked", "guarded", "unfilled")
+            md5(i::text)::uuid AS tag, 'n' || i AS name FROM generate_series(0, 99) i; CREATE VIEW divided AS SELECT *, 1 / id AS guard FROM asked;
+            CREATE MATERIALIZED VIEW unfilled AS TABLE asked WITH NO DATA""", "asked", "divided", "unfilled")
         # The source fails if it has to send the row 0.
         for condition in ("id = 7", "id IN (3, 9)", "5 < id AND id <= 8", "price BETWEEN 1 AND 2.25", "day >= '2026-04-01'", "at > '1970-01-05 03:00+02'",
                           "tag = 'c4ca4238a0b923820dcc509a6f75849b'", "name = 'n5'"):
-            self.assert_as_at_source(f"SELECT id, guard FROM guarded WHERE {condition} ORDER BY 1")
+            self.assert_as_at_source(f"SELECT id, guard FROM divided WHERE {condition} ORDER BY 1")
         for condition in "id < 2 OR name = 'n7'", "price < 0.251", "day < 'infinity'", "name > 'n90'", "id IN (1, NULL)", "id NOT IN (1, 2)", "day > '0044-03-15 BC'":
             self.assert_as_at_source(f"SELECT sum(id) FROM asked WHERE {condition}")
         self.assert_as_at_source("WITH a AS NOT MATERIALIZED (TABLE asked) SELECT x.id, y.id, (SELECT count(*) FROM a) FROM a x LEFT JOIN a y ON y.id = 2 AND x.id = 1 WHERE x.id < 3 ORDER BY 1")
