@@ -250,7 +250,9 @@ class PosixDisk final : public Disk {
   Result<SpaceInfo> Space(const std::string& path) override {
     struct statvfs info;
     if (::statvfs(path.c_str(), &info) != 0) return Failed("measure the space of", path, errno);
-    return SpaceInfo{.capacity = info.f_blocks * info.f_frsize, .available = info.f_bavail * info.f_frsize};
+    // As in the percentage of df, free blocks that the file system withholds are neither used nor available.
+    const uint64_t usable = info.f_blocks - info.f_bfree + info.f_bavail;
+    return SpaceInfo{.capacity = usable * info.f_frsize, .available = info.f_bavail * info.f_frsize};
   }
 
  private:
