@@ -2,8 +2,8 @@ groups:
   - name: streams
     rules:
       - alert: StreamStandsStill
-        expr: time() - (tusk_stream_at_work_since_timestamp_seconds > 0) > 60
-        for: 15s
+        expr: time() - (tusk_stream_at_work_since_timestamp_seconds > 0) > 40
+        for: 10s
         labels: {severity: page, area: streams}
         annotations:
           summary: The stream {{ $labels.stream }} has worked on one batch, or waited for its tasks, for {{ $value | humanizeDuration }}.

@@ -31,7 +31,7 @@ groups:
           action: tusk doctor names the table and the cause
       - alert: TabletMaintenanceFails
         expr: tusk_tablets_maintenance_failing == 1
-        for: 5m
+        for: 45s
         labels: {severity: warning, area: tablets}
         annotations:
           summary: The tablet server at {{ $labels.instance }} cannot flush, split or move a tablet, so its log grows.

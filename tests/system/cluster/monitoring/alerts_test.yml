@@ -114,7 +114,11 @@ tests:
       - {series: 'up{job="stream", stream="idle"}', values: '1x120'}
       - {series: 'up{job="stream", stream="hangs"}', values: '1x60 stale'}
     promql_expr_test:
-      - {eval_time: 60s, expr: 'ALERTS{alertname=~"StreamStandsStill|StreamNotRunning", alertstate="firing"}'}
+      - {eval_time: 50s, expr: 'ALERTS{alertname=~"StreamStandsStill|StreamNotRunning", alertstate="firing"}'}
+      - eval_time: 60s
+        expr: count by (alertname, stream) (ALERTS{alertname=~"StreamStandsStill|StreamNotRunning", alertstate="firing"})
+        exp_samples:
+          - {labels: '{alertname="StreamStandsStill", stream="hangs"}', value: 1}
       - &streams_hang
         eval_time: 3m
         expr: count by (alertname, stream) (ALERTS{area="streams", alertstate="firing"})

@@ -24,8 +24,8 @@ tests:
       - {series: 'tusk_tablets_failing{instance="good"}', values: '0x60'}
       - {series: 'tusk_tablets_unassigned{instance="bad"}', values: '0x60'}
       - {series: 'tusk_tablets_unassigned{instance="good"}', values: '0x58 9 9'}
-      - {series: 'tusk_tablets_maintenance_failing{instance="bad"}', values: '1x60'}
-      - {series: 'tusk_tablets_maintenance_failing{instance="good"}', values: '0x50 1x9'}
+      - {series: 'tusk_tablets_maintenance_failing{instance="bad"}', values: '0x54 1x5'}
+      - {series: 'tusk_tablets_maintenance_failing{instance="good"}', values: '0x56 1x3'}
       - {series: 'tusk_tablets_call_seconds_count{instance="bad", method="ReadRows"}', values: '0+500x60'}
       - {series: 'tusk_tablets_call_seconds_count{instance="bad", method="MutateRow"}', values: '0+500x60'}
       - {series: 'tusk_tablets_call_seconds_count{instance="good", method="ReadRows"}', values: '0+500x60'}
