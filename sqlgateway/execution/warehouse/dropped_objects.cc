@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <iterator>
 
 #include "common/base/try.h"
 #include "dfs/protocol/path.h"
@@ -18,8 +19,21 @@ Result<std::vector<dfs::FileStatus>> ListIfThere(dfs::FileSystem& files, const s
   return is_absent ? std::vector<dfs::FileStatus>() : std::move(entries);
 }
 
+// The user also has the trash of each home directory that `tusk owned` has handed over.
 Result<std::vector<dfs::FileStatus>> TrashCheckpoints(dfs::FileSystem& files) {
-  return ListIfThere(files, dfs::JoinDfsPath(files.HomeDirectory(), dfs::kTrashName));
+  const std::string own_home = files.HomeDirectory(), user(dfs::PathName(own_home));
+  TUSK_ASSIGN(auto checkpoints, ListIfThere(files, dfs::JoinDfsPath(own_home, dfs::kTrashName)));
+  const auto homes = ListIfThere(files, std::string(dfs::PathParent(own_home)));
+  if (homes.status().code() == Code::kPermissionDenied) return checkpoints;
+  TUSK_TRY(homes.status());
+  for (const dfs::FileStatus& home : *homes) {
+    if (home.owner != user || home.path == own_home || !home.is_directory) continue;
+    const auto inherited = ListIfThere(files, dfs::JoinDfsPath(home.path, dfs::kTrashName));
+    if (inherited.status().code() == Code::kPermissionDenied) continue;
+    TUSK_TRY(inherited.status());
+    std::ranges::copy_if(*inherited, std::back_inserter(checkpoints), [&user](const auto& one) { return one.owner == user; });
+  }
+  return checkpoints;
 }
 
 // A commit may have put a prefix before the name, and the trash the time after it.

@@ -44,6 +44,8 @@ class LongRunning(unittest.TestCase):
         self.assertEqual(put().returncode, 0)
         self.cluster.restart("node1/tabletserver")
         wait_until(lambda: "quota" in put().stderr, "a refusal")
+        self.cluster.tusk("tablets", "create", "second", "f", user="bob")
+        self.assertIn("quota", self.cluster.refused("tablets", "put", "second", "row", "f:v", "x", user="bob"))
         self.cluster.tusk("tablets", "deleteall", "hoard", "row", user="bob")
         self.cluster.tusk("dfsadmin", "-setUserSpaceQuota", "1g", "bob")
         wait_until(lambda: put().returncode == 0, "writes resume")
@@ -70,7 +72,9 @@ class LongRunning(unittest.TestCase):
         cluster = self.cluster
         add_user(cluster, "kim")
         cluster.sql("kim", "CREATE TABLE notes (id serial)", "REVOKE ALL ON notes FROM PUBLIC", "CREATE VIEW counted AS SELECT count(*) FROM notes", "GRANT SELECT ON counted TO eve")
-        cluster.tusk("tablets", "create", "kims", "f", user="kim")
+        cluster.sql("kim", "CREATE TABLE dropped AS SELECT 7", "DROP TABLE dropped")
+        for command in "create kims f", "create gone f", "drop gone":
+            cluster.tusk("tablets", *command.split(), user="kim")
         (cluster.scratch / "note.toml").write_text('schedule = "0 0 * * *"\nstart = 2024-01-01\nend = 2024-01-01\nwait = ["/user/kim/go"]\n'
                                                    '[step.note]\nsql = "INSERT INTO notes DEFAULT VALUES"\n')
         cluster.tusk("flow", "add", "note.toml", user="kim")
@@ -85,6 +89,9 @@ class LongRunning(unittest.TestCase):
                              set(cluster.tusk("owned", "kim").splitlines()))
         cluster.tusk("owned", "kim", "--give-to", "lee")
         self.assertEqual(cluster.tusk("owned", "kim"), "")
-        for command in "tablets put kims row f:v x", "dfs -touchz /user/kim/go", "flow resume note":
+        self.assertEqual(cluster.sql("lee", "UNDROP TABLE dropped", "TABLE dropped"), "7")
+        cluster.tusk("tablets", "undrop", "gone")
+        cluster.tusk("owned", "kim", "--give-to", "lee")
+        for command in "tablets put kims row f:v x", "tablets put gone row f:v x", "dfs -touchz /user/kim/go", "flow resume note":
             cluster.tusk(*command.split(), user="lee")
         wait_until(lambda: cluster.sql("eve", "TABLE counted") == "1", "the flow's row, through the view")
