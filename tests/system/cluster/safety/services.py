@@ -8,6 +8,7 @@ import time
 from collections.abc import Iterator
 from typing import Any
 
+from coordinators import CLIENT_ADDRESSES
 from local_cluster import ROOT, SUBNET, CommandFailed, LocalCluster, set_flags
 from postgres_server import PostgresServer
 from secured_jobs import add_user
@@ -112,20 +113,33 @@ class Jobs(Files):
 
 
 class Znodes(Service):
+    """As in ZooKeeper, the quota is that of the user's subtree."""
+
     overwrites = True
 
     def coord(self, *words: str) -> str:
-        return self.tusk("coord", "--server", f"{NOWHERE}:2181,{SUBNET}.253:2181", *words)
+        return self.tusk("coord", "--server", f"{NOWHERE}:2181,{CLIENT_ADDRESSES}", *words)
 
     def create(self) -> None:
+        self.coord("create", "/znodes")
         for slot in range(SLOTS):
-            self.coord("create", f"/slot{slot}", "0")
+            self.coord("create", f"/znodes/{slot}", "0")
 
     def write(self, number: int) -> None:
-        self.coord("set", f"/slot{number % SLOTS}", str(number))
+        self.coord("set", f"/znodes/{number % SLOTS}", str(number))
 
     def total(self) -> int:
-        return sum(int(self.coord("get", f"/slot{slot}")) for slot in range(SLOTS))
+        return sum(int(self.coord("get", f"/znodes/{slot}")) for slot in range(SLOTS))
+
+    def exceed_quota(self) -> None:
+        for node in ("",), ("/zookeeper_stats",), ("/zookeeper_limits", "byteHardLimit=1"):
+            self.cluster.tusk("coord", "create", "/zookeeper/quota/znodes" + node[0], *node[1:])
+
+    def space(self) -> int:
+        return int(self.coord("get", "/zookeeper/quota/znodes/zookeeper_stats").split("bytes=")[1])
+
+    def remove(self) -> None:
+        self.coord("delete", "-r", "/znodes")
 
 
 class Cells(Service):

@@ -8,7 +8,7 @@ import unittest
 import urllib.request
 
 from local_cluster import CommandFailed
-from services import Znodes, all_services
+from services import all_services
 from waiting import poll, wait_until
 
 
@@ -25,8 +25,6 @@ class Contract(unittest.TestCase):
     def setUpClass(cls):
         cls.cluster, cls.services = cls.enterClassContext(all_services("--monitoring", nodes=2))
         cls.processes = cls.cluster.processes()
-        # Znodes have no owner.
-        cls.owners = [service for service in cls.services if not isinstance(service, Znodes)]
 
     def for_each(self, services, *steps):
         for step in steps:
@@ -66,9 +64,9 @@ class Contract(unittest.TestCase):
             self.cluster.restart("down")
 
     def test_3_quotas_hold_and_failures_show_within_a_minute(self):
-        for service in self.owners:
+        for service in self.services:
             service.exceed_quota()
-        background = [service for service in self.owners if service.alert]
+        background = [service for service in self.services if service.alert]
         self.for_each(background, lambda service: service.advance())
         deadline = time.monotonic() + 60
 
@@ -80,8 +78,8 @@ class Contract(unittest.TestCase):
         self.for_each(background, lambda service: shows(service.alert, self.alerts), lambda service: shows("quota", service.status),
                       lambda service: shows(service.name, lambda: self.cluster.run("tusk", "doctor", "--patience", "30000").stdout),
                       lambda service: shows(service.name, lambda: json.dumps(json.loads(self.fetch(console + "/api/health"))["findings"])))
-        self.for_each([service for service in self.owners if not service.alert], lambda service: wait_until(lambda: "quota" in refusal(service), "a refusal", 60, interval=1))
+        self.for_each([service for service in self.services if not service.alert], lambda service: wait_until(lambda: "quota" in refusal(service), "a refusal", 60, interval=1))
 
     def test_4_users_above_their_quota_can_delete(self):
-        before = {service: service.space() for service in self.owners}
-        self.for_each(self.owners, lambda service: service.remove(), lambda service: wait_until(lambda: service.space() < before[service], "free space", 60, interval=1))
+        before = {service: service.space() for service in self.services}
+        self.for_each(self.services, lambda service: service.remove(), lambda service: wait_until(lambda: service.space() < before[service], "free space", 60, interval=1))
