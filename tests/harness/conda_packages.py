@@ -1,5 +1,6 @@
 """Programs of which Debian has no package. conda-forge's build is installed once, into the tests' cache."""
 import fcntl
+import os
 import shutil
 import subprocess
 from pathlib import Path
@@ -7,10 +8,12 @@ from pathlib import Path
 from maven import CACHE
 
 
-def install(package: str, version: str) -> Path:
-    prefix = CACHE / f"{package}-{version}"
-    CACHE.mkdir(parents=True, exist_ok=True)
-    with (CACHE / f"{package}.lock").open("w") as lock:
+def install(package: str, version: str, cache: Path = CACHE) -> Path:
+    """Another user cannot read the default cache."""
+    prefix = cache / f"{package}-{version}"
+    cache.mkdir(parents=True, exist_ok=True)
+    assert cache.stat().st_uid == os.geteuid(), f"{cache} belongs to another user"
+    with (cache / f"{package}.lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         if not (prefix / "complete").exists():
             client = shutil.which("micromamba") or shutil.which("mamba") or shutil.which("conda")
@@ -22,5 +25,5 @@ def install(package: str, version: str) -> Path:
     return prefix
 
 
-def mysqld() -> Path:
-    return install("mysql-server", "9.6.0") / "bin/mysqld"
+def mysqld(version: str) -> Path:
+    return install("mysql-server", version) / "bin/mysqld"

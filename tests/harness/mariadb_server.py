@@ -1,6 +1,6 @@
 """A MariaDB server of the test's own, in a temporary directory, with a binary log of whole rows.
 
-With TUSK_TEST_MYSQL=1 it is MySQL instead, so that the same tests run against both.
+With TUSK_TEST_MYSQL=1 it is MySQL instead, so that the same tests run against both. The value can also be a version, such as 8.4.
 """
 import getpass
 import os
@@ -14,14 +14,15 @@ from conda_packages import mysqld
 from postgres_server import PASSWORD
 from waiting import wait_until
 
-IS_MYSQL = os.environ.get("TUSK_TEST_MYSQL") == "1"
+MYSQL = os.environ.get("TUSK_TEST_MYSQL", "")
+IS_MYSQL = MYSQL not in ("", "0")
 
 
 class MariadbServer:
     """`connection` and `url` name the database `shop`. The user `writer` has a password and all privileges."""
 
     def __init__(self, host: str, *settings: str) -> None:
-        self.program = mysqld() if IS_MYSQL else Path("/usr/sbin/mariadbd")
+        self.program = mysqld("9.6.0" if MYSQL == "1" else MYSQL) if IS_MYSQL else Path("/usr/sbin/mariadbd")
         assert self.program.exists(), "there is no MariaDB server; cluster/setup --databases installs it"
         self.host, self.settings = host, settings
         self.url = f"jdbc:mysql://{host}/shop"

@@ -6,10 +6,14 @@ import tempfile
 from pathlib import Path
 from typing import Self
 
+from conda_packages import install
+
 NOBODY = 65534
 PASSWORD = "s3cret-word"
 # The directory with the programs of another version than Debian's. Everybody must be able to read it.
 OTHER_PROGRAMS = os.environ.get("TUSK_TEST_POSTGRES_BIN")
+# Or a version that conda-forge has, such as 18.
+OTHER_VERSION = os.environ.get("TUSK_TEST_POSTGRES")
 
 
 class PostgresServer:
@@ -24,6 +28,8 @@ class PostgresServer:
         self.root = Path(tempfile.mkdtemp(prefix="tusk-postgres-"))
 
     def __enter__(self) -> Self:
+        if OTHER_VERSION:
+            self.programs = install("postgresql", OTHER_VERSION, Path(tempfile.gettempdir()) / f"tusk-packages-{os.geteuid()}") / "bin"
         if os.geteuid() == 0:
             os.chown(self.root, NOBODY, NOBODY)
         self.run("initdb", "-U", "admin", "--no-sync", "-E", "UTF8", "--locale=C.UTF-8", "-A", "trust")

@@ -1,5 +1,5 @@
 tusk_library(ingest_databases_binlog_decoder
-  SOURCES binary_json.cc catalog.cc compression.cc event.cc gtid.cc log_reader.cc position.cc row_decoder.cc row_image.cc scalars.cc
+  SOURCES binary_json.cc cascades.cc catalog.cc column_edits.cc compression.cc event.cc gtid.cc log_reader.cc position.cc row_decoder.cc row_image.cc scalars.cc
           settings.cc statement.cc table_changes.cc table_map.cc tokens.cc transcoder.cc
   DEPS tusk::common_compress tusk::common_text tusk::ingest_databases_address tusk::ingest_databases_change_source PkgConfig::zlib)
 if(TUSK_HAS_DATABASES)

@@ -27,7 +27,7 @@ class BinlogSnapshot final : public capture::SourceSnapshot {
   BinlogSnapshot(LogSnapshot snapshot, Schema schema, const ColumnChoices& choices, TableChanges& changes)
       : snapshot_(std::move(snapshot)),
         schema_(std::move(schema)),
-        revisions_(DescribeCascades(schema_)),
+        revisions_(CascadeRevisions(schema_)),
         choices_(choices),
         changes_(changes) {}
 
@@ -104,6 +104,13 @@ class BinlogSource final : public capture::ChangeSource {
     TUSK_ASSIGN(const Schema* schema, changes_->CurrentSchema());
     return std::unique_ptr<capture::SourceSnapshot>(
         std::make_unique<BinlogSnapshot>(std::move(snapshot), *schema, choices_, *changes_));
+  }
+
+  // A cascade cannot be repeated in a table that is being copied.
+  Result<bool> IsLarge(const capture::TableName& table) override {
+    TUSK_ASSIGN(const Schema* schema, changes_->CurrentSchema());
+    if (!schema->Has(table) || DescribeCascades(*schema).contains(table)) return false;
+    return server_->IsLarge(table);
   }
 
   Status Start(const std::string& text) override {

@@ -1,7 +1,7 @@
 // What the readers of the binary log ask the server, because the log does not say it.
 //
-// The answers describe the present, and the log may be older. That is safe, because the statement that made the difference is
-// still to come in the log, and has the table copied again.
+// The answers describe the present, and the log may be older. The statement that made the difference is then still to come
+// in the log.
 // Thread: one.
 #pragma once
 

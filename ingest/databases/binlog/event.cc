@@ -106,7 +106,7 @@ Result<GtidEvent> ParseGtidEvent(const Event& event) {
 
 Result<QueryEvent> ParseQueryEvent(const Event& event) {
   constexpr uint8_t kOptionsVariable = 0, kSqlModeVariable = 1;
-  constexpr uint64_t kNoBackslashEscapes = uint64_t{1} << 20;
+  constexpr uint64_t kOracle = 1 << 9, kMaxDb = 1 << 12, kNoBackslashEscapes = 1 << 20, kEmptyStringIsNull = uint64_t{1} << 32;
   Cursor in(event.body);
   in.Bytes(8);  // These are the thread and the duration.
   const size_t database_bytes = in.Byte();
@@ -124,7 +124,9 @@ Result<QueryEvent> ParseQueryEvent(const Event& event) {
     variables.Bytes(4);
     variable = variables.Byte();
   }
-  if (variable == kSqlModeVariable) query.has_backslash_escapes = (variables.Little(8) & kNoBackslashEscapes) == 0;
+  const uint64_t mode = variable == kSqlModeVariable ? variables.Little(8) : 0;
+  query.has_backslash_escapes = (mode & kNoBackslashEscapes) == 0;
+  query.has_other_dialect = (mode & (kOracle | kMaxDb | kEmptyStringIsNull)) != 0;
   if (event.type == EventType::kCompressedQuery) {
     TUSK_ASSIGN(query.statement, InflateEventPart(in.rest()));
   } else {
@@ -152,7 +154,9 @@ Result<RowsEvent> ParseRowsEvent(const Event& event) {
                   : static_cast<RowsEvent::Kind>(static_cast<int>(event.type) - static_cast<int>(first_of_three));
   Cursor in(event.body);
   rows.table_id = in.Little(6);
-  rows.ends_statement = (in.Little(2) & 1) != 0;
+  const uint64_t flags = in.Little(2);
+  rows.ends_statement = (flags & 1) != 0;
+  rows.checks_foreign_keys = (flags & 2) == 0;
   // The length of the extra data counts its own two bytes.
   if (first_of_three == kWriteRows) in.Bytes(in.Little(2) - 2);
   rows.columns = in.Packed();

@@ -92,6 +92,8 @@ struct QueryEvent {
   // It is in the client's character set.
   std::string statement;
   bool has_backslash_escapes = true;
+  // The SQL mode gives some types or literals another meaning.
+  bool has_other_dialect = false;
 };
 Result<QueryEvent> ParseQueryEvent(const Event& event);
 
@@ -101,6 +103,8 @@ struct RowsEvent {
   uint64_t table_id = 0, columns = 0;
   // The table maps before it are no longer valid.
   bool ends_statement = false;
+  // Without foreign_key_checks, nothing cascades.
+  bool checks_foreign_keys = true;
   // All columns have their whole value.
   bool has_full_images = true;
   bool is_compressed = false;

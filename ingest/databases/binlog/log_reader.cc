@@ -13,7 +13,9 @@ constexpr size_t kMaxPreparedBytes = 64 << 20;
 
 Result<Statement> ReadStatement(const Event& event) {
   TUSK_ASSIGN(const QueryEvent query, ParseQueryEvent(event));
-  return ClassifyStatement(query.statement, query.database, query.has_backslash_escapes);
+  Statement statement = ClassifyStatement(query.statement, query.database, query.has_backslash_escapes);
+  if (query.has_other_dialect) statement.edits.reset();
+  return statement;
 }
 
 }  // namespace

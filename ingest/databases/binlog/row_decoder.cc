@@ -4,6 +4,7 @@
 
 #include "common/base/try.h"
 #include "common/text/hex.h"
+#include "ingest/databases/drivers/type_mapping.h"
 
 namespace tusk::databases::binlog {
 namespace {
@@ -39,6 +40,23 @@ bool FitsSourceType(const LoggedColumn& column, std::string_view type) {
       if (column.collation != kBinaryCollation) return type == "text" || type == "json";
       return type == "blob" || (column.type == kChar && IsStoredAsBinary(type));
   }
+}
+
+// Returns an empty text unless Tusk's type is that of the logged column.
+std::string SourceTypeOf(const LoggedColumn& column, const std::string& type) {
+  const std::string sign = column.is_unsigned ? " unsigned" : "";
+  const std::string integer = column.type == FieldType::kTiny    ? "tinyint"
+                              : column.type == FieldType::kShort ? "smallint"
+                              : column.type == FieldType::kInt24 ? "mediumint"
+                              : column.type == FieldType::kLong  ? "int"
+                                                                 : "bigint";
+  const std::string decimal = "decimal(" + std::to_string(column.precision) + "," + std::to_string(column.scale) + ")";
+  for (const std::string& candidate :
+       std::initializer_list<std::string>{integer + sign, decimal, "float", "double", "bit", "year", "date", "time", "datetime",
+                                          "timestamp", "json", "geometry", "enum", "set", "text", "blob", "uuid"}) {
+    if (FitsSourceType(column, candidate) && MapMysqlType(candidate) == type) return candidate;
+  }
+  return "";
 }
 
 Result<Transcoder*> TranscoderFor(uint32_t collation, Catalog& catalog, Transcoders& transcoders) {
@@ -129,6 +147,17 @@ Status RowDecoder::Decode(const RowImage& image, bool only_key, DecodedRow& row)
     if (row.values[i].kind == capture::Value::Kind::kNull && plans_[i].before.empty()) ++row.zero_dates;
   }
   return CheckKey(table_, row.values);
+}
+
+std::optional<TableDescription> DescribeLoggedTable(const capture::SourceTable& copy, std::span<const LoggedColumn> logged) {
+  if (!std::ranges::equal(copy.columns, logged, {}, &capture::SourceColumn::name, &LoggedColumn::name)) return std::nullopt;
+  TableDescription description;
+  for (size_t i = 0; i < logged.size(); ++i) {
+    description.columns.push_back({logged[i].name, copy.columns[i].type, SourceTypeOf(logged[i], copy.columns[i].type)});
+    if (description.columns.back().source_type.empty()) return std::nullopt;
+  }
+  for (const size_t column : copy.key) description.key.push_back(copy.columns[column].name);
+  return description;
 }
 
 }  // namespace tusk::databases::binlog

@@ -61,4 +61,7 @@ class RowDecoder {
   std::vector<ColumnPlan> plans_;
 };
 
+// Describes the table as it was when the log had these columns, if they are those of the copy. The catalog may be ahead.
+std::optional<TableDescription> DescribeLoggedTable(const capture::SourceTable& copy, std::span<const LoggedColumn> logged);
+
 }  // namespace tusk::databases::binlog

@@ -9,6 +9,7 @@ namespace tusk::databases::binlog {
 namespace {
 
 constexpr unsigned kSilenceLimitSeconds = 30;
+constexpr int64_t kRowsOfLargeTable = 200'000;
 
 std::string WhyUnfit(const std::string& kind, const std::string& engine) {
   if (kind == "SYSTEM VERSIONED")
@@ -79,6 +80,14 @@ Status Server::CheckNothingIsPurged(const GtidSet& delivered) {
   TUSK_ASSIGN(const GtidSet purged, GtidSet::Parse(Flavor::kMySql, text));
   return delivered.Contains(purged) ? OkStatus()
                                     : Unavailable("gtid_purged has transactions that the subscription has not read: " + text);
+}
+
+// The server's statistics can be a day old. The copy reports a table that cannot be read.
+Result<bool> Server::IsLarge(const capture::TableName& table) {
+  const Result<std::string> row = session_->Value(
+      FormatSql("SELECT 1 FROM {} LIMIT 1 OFFSET {}", session_->TableArgument({table.schema, table.name}), kRowsOfLargeTable));
+  if (row.status().code() != Code::kFailedPrecondition) TUSK_TRY(row.status());
+  return row.ok() && !row->empty();
 }
 
 Result<Schema> Server::ReadSchema() {

@@ -39,6 +39,7 @@ class Server final : public Catalog {
   Status CheckLog();
   // For MySQL. Loading a dump adds GTIDs that are in no log, and for which a reader would wait forever.
   Status CheckNothingIsPurged(const GtidSet& delivered);
+  Result<bool> IsLarge(const capture::TableName& table);
 
   Result<Schema> ReadSchema() override;
   Result<TableDescription> Describe(const capture::TableName& table) override {

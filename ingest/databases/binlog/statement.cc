@@ -60,21 +60,30 @@ void NoteRenamedColumn(Tokens in, Statement& statement) {
   statement.renamed.push_back({std::move(from), in.Take()});
 }
 
+// Returns whether the clause is harmless.
+bool ReadAlterClause(Tokens& in, Statement& statement) {
+  NoteRenamedColumn(in, statement);
+  const std::optional<ColumnEdit> edit = ParseColumnEdit(in);
+  if (IsHarmlessAlteration(in)) return true;
+  if (!edit) statement.edits.reset();
+  if (edit && statement.edits) statement.edits->push_back(*edit);
+  return false;
+}
+
 // Under IGNORE, a new unique index deletes rows.
 Statement ClassifyAlterTable(Tokens& in, std::string_view database, bool has_ignore) {
   SkipIfExists(in);
   Statement statement{.kind = StatementKind::kChangesTables, .tables = {TakeTableName(in, database)}};
   if (in.Skip({"WAIT"})) in.Take();
   in.Skip({"NOWAIT"});
-  NoteRenamedColumn(in, statement);
-  bool is_harmless = IsHarmlessAlteration(in) && !has_ignore;
+  if (!has_ignore) statement.edits.emplace();
+  bool is_harmless = ReadAlterClause(in, statement) && !has_ignore;
   for (int depth = 0; !in.at_end();) {
     if (in.Skip({"TABLE"})) {
       // A partition is exchanged with this table, or converted from or to it.
       statement.tables.push_back(TakeTableName(in, database));
     } else if (depth == 0 && in.Skip({","})) {
-      NoteRenamedColumn(in, statement);
-      is_harmless = IsHarmlessAlteration(in) && is_harmless;
+      is_harmless = ReadAlterClause(in, statement) && is_harmless;
     } else {
       depth += in.At({"("}) ? 1 : in.At({")"}) ? -1 : 0;
       in.Take();
@@ -106,6 +115,27 @@ Statement ClassifyXa(Tokens& in) {
                                                   : StatementKind::kXaRollback};
   for (in.Take(); !in.at_end();) statement.xid += in.Take();
   return statement;
+}
+
+// The tokens follow FOREIGN.
+CascadingKey ReadForeignKey(Tokens& in, std::string_view database) {
+  CascadingKey key;
+  in.Skip({"KEY"});
+  while (in.Skip({"(", ","})) key.child_columns.push_back(in.Take());
+  in.Skip({")"});
+  in.Skip({"REFERENCES"});
+  key.parent = TakeTableName(in, database);
+  while (in.Skip({"(", ","})) key.columns.push_back(in.Take());
+  in.Skip({")"});
+  while (in.Skip({"ON"})) {
+    const bool is_deletion = text::EqualsIgnoreCase(in.Take(), "DELETE");
+    (is_deletion ? key.on_delete : key.on_update) = in.At({"CASCADE", "SET"});
+    (is_deletion ? key.deletion_sets_null : key.update_sets_null) = in.At({"SET"});
+    in.Skip({"SET", "NO"});
+    key.has_plain_updates &= !in.At({"DEFAULT"});
+    in.Take();
+  }
+  return key;
 }
 
 // Folds case, and turns each run of bytes beyond ASCII into one.
@@ -146,29 +176,30 @@ Statement ClassifyStatement(std::string_view sql, std::string_view database, boo
   if (in.Skip({"ALTER"})) {
     bool has_ignore = false;
     for (; in.At({"ONLINE", "IGNORE"}); in.Take()) has_ignore = has_ignore || in.At({"IGNORE"});
-    return in.Skip({"TABLE"}) ? ClassifyAlterTable(in, database, has_ignore) : Statement{};
+    Statement statement = in.Skip({"TABLE"}) ? ClassifyAlterTable(in, database, has_ignore) : Statement{};
+    // The tokens do not translate escapes, and SET STATEMENT may change the SQL mode.
+    if (sql.find('\\') != sql.npos || Tokens(sql, has_backslash_escapes).At({"SET"})) statement.edits.reset();
+    return statement;
   }
   return WithAllNames(StatementKind::kWrite, in, database);
 }
 
 std::vector<CascadingKey> FindCascadingKeys(std::string_view create_table, std::string_view database) {
   std::vector<CascadingKey> keys;
+  bool has_plain_updates = true;
+  std::set<std::string> child_columns;
   for (Tokens in(create_table, true); !in.at_end();) {
-    if (!in.Skip({"REFERENCES"})) {
+    if (!in.Skip({"FOREIGN"})) {
+      has_plain_updates &= !in.At({"GENERATED"});
       in.Take();
       continue;
     }
-    CascadingKey key{.parent = TakeTableName(in, database)};
-    while (in.Skip({"(", ","})) key.columns.push_back(in.Take());
-    in.Skip({")"});
-    while (in.Skip({"ON"})) {
-      bool& cascades = text::EqualsIgnoreCase(in.Take(), "DELETE") ? key.on_delete : key.on_update;
-      cascades = in.At({"CASCADE", "SET"});
-      in.Skip({"SET", "NO"});
-      in.Take();
-    }
-    if (key.on_delete || key.on_update) keys.push_back(std::move(key));
+    const CascadingKey key = ReadForeignKey(in, database);
+    if (!key.on_delete && !key.on_update) continue;
+    keys.push_back(key);
+    for (const std::string& column : key.child_columns) has_plain_updates &= child_columns.insert(column).second;
   }
+  for (CascadingKey& key : keys) key.has_plain_updates &= has_plain_updates;
   return keys;
 }
 

@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "ingest/databases/binlog/column_edits.h"
 #include "ingest/databases/capture/change_source.h"
 
 namespace tusk::databases::binlog {
@@ -41,6 +42,8 @@ struct Statement {
   std::string xid{};
   // These are columns of the first table.
   std::vector<capture::RenamedColumn> renamed{};
+  // If it has these, the statement does nothing else to that table's columns and rows.
+  std::optional<std::vector<ColumnEdit>> edits{};
 };
 
 // `database` is the session's default.
@@ -52,6 +55,11 @@ struct CascadingKey {
   // These are columns of the parent.
   std::vector<std::string> columns{};
   bool on_delete = false, on_update = false;
+  std::vector<std::string> child_columns{};
+  bool deletion_sets_null = false, update_sets_null = false;
+  // Whether an update of the child changes just those columns, to NULL or the parent's values. It does not with SET DEFAULT, with
+  // generated columns, or if another cascading key has one of them.
+  bool has_plain_updates = true;
 };
 
 // Reads the output of SHOW CREATE TABLE. The catalog's views hide foreign keys from users who may only read.

@@ -40,6 +40,7 @@ void TableChanges::Commit(std::string position) { sink_->Commit(std::move(positi
 Result<const Schema*> TableChanges::CurrentSchema() {
   if (!schema_) {
     TUSK_ASSIGN(schema_, catalog_.ReadSchema());
+    revisions_ = CascadeRevisions(*schema_);
   }
   return &*schema_;
 }
@@ -74,6 +75,23 @@ void TableChanges::CopyNamedTables(const std::vector<capture::TableName>& names)
   }
 }
 
+Result<bool> TableChanges::EditColumns(const capture::TableName& table, const std::vector<ColumnEdit>& edits) {
+  const std::optional<capture::FollowedTable> followed = sink_->Followed(table);
+  if (!followed || followed->revision != revisions_[table]) return false;
+  const capture::SourceTable before = followed->table;
+  const std::optional<EditedTable> edited = ApplyColumnEdits(before, edits);
+  if (!edited) return false;
+  for (const ColumnEdit& edit : edits) {
+    if (edit.kind != ColumnEdit::Kind::kRelabel) continue;
+    std::vector<capture::Value> values(edit.is_nullable ? 1 : 0);
+    for (const std::string& label : edit.labels) values.push_back({capture::Value::Kind::kText, label});
+    TUSK_ASSIGN(const bool keeps_values,
+                OpenSink().HasOnly(table, FindColumn(before.columns, edit.old_name).value_or(0), values));
+    if (!keeps_values) return false;
+  }
+  return OpenSink().Alter(edited->table, edited->initial_values);
+}
+
 Status TableChanges::TakeStatement(const Statement& statement, bool uses_temporary_table) {
   using enum Statement::Kind;
   if (begin_.is_uncommitted_alter) return OkStatus();
@@ -84,11 +102,15 @@ Status TableChanges::TakeStatement(const Statement& statement, bool uses_tempora
   TUSK_ASSIGN(const Schema* schema, CurrentSchema());
   if (!statement.renamed.empty() && schema->Has(statement.tables[0]) && !uses_temporary_table)
     OpenSink().RenameColumns(statement.tables[0], statement.renamed);
+  if (statement.edits && schema->Has(statement.tables[0]) && !uses_temporary_table) {
+    TUSK_ASSIGN(const bool is_edited, EditColumns(statement.tables[0], *statement.edits));
+    if (is_edited) return OkStatus();
+  }
   switch (statement.kind) {
     case kRollback:
     case kRollbackToSavepoint:
       for (const capture::TableName& table : written_) {
-        OpenSink().RetractChanges(table);
+        for (const capture::TableName& reached : schema->WithDescendants(table)) OpenSink().RetractChanges(reached);
         CopyWithDescendants(table);
       }
       return OkStatus();
@@ -129,6 +151,10 @@ Status TableChanges::ReadLayout(MappedLayout& layout) {
   if (description.status().code() == Code::kFailedPrecondition) return OkStatus();
   if (!description.ok()) return description.status();
   TUSK_ASSIGN(layout.decoder, RowDecoder::Make(layout.name, *description, layout.columns, catalog_, transcoders_));
+  if (!layout.copy || (layout.decoder != nullptr && layout.decoder->table().columns == layout.copy->columns)) return OkStatus();
+  if (const auto former = DescribeLoggedTable(*layout.copy, layout.columns)) {
+    TUSK_ASSIGN(layout.decoder, RowDecoder::Make(layout.name, *former, layout.columns, catalog_, transcoders_));
+  }
   return OkStatus();
 }
 
@@ -139,8 +165,10 @@ Status TableChanges::TakeTableMap(std::string_view body) {
   std::shared_ptr<MappedLayout>& mapped = mapped_[table.id] = nullptr;
   if (!schema->Has(name) && !schema->cascades.contains(name)) return OkStatus();
   std::shared_ptr<MappedLayout>& known = layouts_[name];
-  if (known == nullptr || known->mapped_bytes != table.columns) {
+  const std::optional<capture::FollowedTable> followed = sink_->Followed(name);
+  if (known == nullptr || known->mapped_bytes != table.columns || (followed && known->copy != followed->table)) {
     known = std::make_shared<MappedLayout>();
+    if (followed) known->copy = followed->table;
     known->name = name;
     known->mapped_bytes = table.columns;
     TUSK_TRY(ReadLayout(*known));
@@ -161,17 +189,24 @@ Status TableChanges::TakeRows(const Event& event) {
   return OkStatus();
 }
 
-void TableChanges::FollowCascades(RowsEvent::Kind kind, const MappedLayout& layout) {
+Cascades TableChanges::OpenCascades() {
+  return {*schema_, revisions_, OpenSink(), [this](const capture::TableName& child) { CopyWithDescendants(child); }};
+}
+
+std::vector<const Schema::Cascade*> TableChanges::CascadesOfRow(const RowsEvent& rows, const MappedLayout& layout) const {
+  std::vector<const Schema::Cascade*> found;
+  if (rows.kind == RowsEvent::Kind::kInsert || !rows.checks_foreign_keys) return found;
   const auto has_changed = [&](const std::string& name) {
     for (size_t i = 0; i < layout.columns.size(); ++i)
       if (text::EqualsIgnoreCase(layout.columns[i].name, name)) return old_image_[i] != new_image_[i];
     return true;
   };
   for (auto [cascade, end] = schema_->cascades.equal_range(layout.name); cascade != end; ++cascade) {
-    const auto& [child, key] = cascade->second;
-    if (kind == RowsEvent::Kind::kDelete ? key.on_delete : key.on_update && std::ranges::any_of(key.columns, has_changed))
-      CopyWithDescendants(child);
+    const CascadingKey& key = cascade->second.key;
+    if (rows.kind == RowsEvent::Kind::kDelete ? key.on_delete : key.on_update && std::ranges::any_of(key.columns, has_changed))
+      found.push_back(&cascade->second);
   }
+  return found;
 }
 
 Status TableChanges::DeliverRows(const RowsEvent& rows, MappedLayout& layout) {
@@ -191,28 +226,49 @@ Status TableChanges::DeliverRows(const RowsEvent& rows, MappedLayout& layout) {
   if (rows.is_compressed) {
     TUSK_ASSIGN(inflated, InflateEventPart(rows.images));
   }
+  std::vector<Cascades::Cells> deleted;
   for (Cursor in(rows.is_compressed ? inflated : rows.images); !in.empty();) {
     if (rows.kind != RowsEvent::Kind::kInsert) TUSK_TRY(ReadRowImage(layout.columns, in, old_image_));
     if (rows.kind != RowsEvent::Kind::kDelete) TUSK_TRY(ReadRowImage(layout.columns, in, new_image_));
-    if (rows.kind != RowsEvent::Kind::kInsert) FollowCascades(rows.kind, layout);
-    if (is_followed) TUSK_TRY(DeliverRow(rows.kind, *layout.decoder));
+    const std::vector<const Schema::Cascade*> cascades = CascadesOfRow(rows, layout);
+    TUSK_ASSIGN(const bool is_decoded, is_followed ? DeliverRow(rows.kind, *layout.decoder, !cascades.empty()) : false);
+    if (!is_decoded) {
+      for (const Schema::Cascade* cascade : cascades) CopyWithDescendants(cascade->child);
+    } else if (rows.kind == RowsEvent::Kind::kUpdate) {
+      for (const Schema::Cascade* cascade : cascades)
+        TUSK_TRY(OpenCascades().FollowUpdate(*cascade, {layout.decoder->table().columns, {CellsOf(old_row_.values)}},
+                                             CellsOf(new_row_.values)));
+    } else if (!cascades.empty()) {
+      deleted.push_back(CellsOf(old_row_.values));
+    }
   }
-  return OkStatus();
+  // The order of deletions makes no difference, so one search serves all of the event's.
+  return deleted.empty() ? OkStatus()
+                         : OpenCascades().FollowDeletions(layout.name, {layout.decoder->table().columns, std::move(deleted)});
 }
 
-Status TableChanges::DeliverRow(RowsEvent::Kind kind, RowDecoder& decoder) {
-  Status decoded = kind == RowsEvent::Kind::kInsert ? OkStatus() : decoder.Decode(old_image_, true, old_row_);
+Result<bool> TableChanges::DeliverRow(RowsEvent::Kind kind, RowDecoder& decoder, bool needs_old_row) {
+  Status decoded = kind == RowsEvent::Kind::kInsert ? OkStatus() : decoder.Decode(old_image_, !needs_old_row, old_row_);
   if (decoded.ok() && kind != RowsEvent::Kind::kDelete) decoded = decoder.Decode(new_image_, false, new_row_);
   if (decoded.ok() && kind != RowsEvent::Kind::kDelete) decoded = CheckHasNoZeroByte(decoder.table(), new_row_.values);
   if (decoded.code() == Code::kFailedPrecondition) {
     OpenSink().Fail(decoder.table().name, decoded.message());
-    return OkStatus();
+    return false;
   }
   TUSK_TRY(decoded);
-  if (kind != RowsEvent::Kind::kDelete && new_row_.zero_dates > 0) zero_dates_[decoder.table().name.name] += new_row_.zero_dates;
-  if (kind == RowsEvent::Kind::kInsert) return OpenSink().Insert(decoder.table(), new_row_.values);
-  if (kind == RowsEvent::Kind::kDelete) return OpenSink().Delete(decoder.table(), old_row_.values);
-  return OpenSink().Update(decoder.table(), old_row_.values, new_row_.values);
+  if (kind != RowsEvent::Kind::kDelete && new_row_.zero_dates > 0) {
+    const std::lock_guard lock(zero_dates_mutex_);
+    zero_dates_[decoder.table().name.name] += new_row_.zero_dates;
+  }
+  TUSK_TRY(kind == RowsEvent::Kind::kInsert   ? OpenSink().Insert(decoder.table(), new_row_.values)
+           : kind == RowsEvent::Kind::kDelete ? OpenSink().Delete(decoder.table(), old_row_.values)
+                                              : OpenSink().Update(decoder.table(), old_row_.values, new_row_.values));
+  return true;
+}
+
+void TableChanges::SetZeroDates(const capture::TableName& table, uint64_t count) {
+  const std::lock_guard lock(zero_dates_mutex_);
+  zero_dates_[table.name] = count;
 }
 
 Result<std::vector<capture::ListedTable>> TableChanges::ListTables() {
@@ -220,34 +276,21 @@ Result<std::vector<capture::ListedTable>> TableChanges::ListTables() {
   auto cascades = DescribeCascades(*schema);
   std::vector<capture::ListedTable> tables;
   listed_.clear();
+  const std::lock_guard lock(zero_dates_mutex_);
   for (const auto& table : schema->tables) {
     capture::ListedTable& listed = tables.emplace_back();
     listed.name = {schema->database, table.first};
-    listed.revision = cascades[listed.name];
+    listed.revision = revisions_[listed.name];
     const auto warn = [&listed](const std::string& warning) { listed.warning += (listed.warning.empty() ? "" : "; ") + warning; };
     if (warnings_.contains(table.first)) warn(warnings_.at(table.first));
     if (!listed.revision.empty())
-      warn("the server does not log cascades of foreign keys, so the table is copied again after each of these: " +
-           listed.revision);
+      warn("the server does not log cascades of foreign keys, so Tusk repeats them, or copies the table again if it cannot: " +
+           cascades[listed.name]);
     if (const uint64_t count = zero_dates_[table.first]; count > 0)
       warn("dates with a zero month or day that became NULL: " + std::to_string(count) + " (text_columns keeps them)");
     listed_.push_back(table.first);
   }
   return tables;
-}
-
-std::map<capture::TableName, std::string> DescribeCascades(const Schema& schema) {
-  std::map<capture::TableName, std::set<std::string>> causes;
-  for (const auto& [parent, cascade] : schema.cascades) {
-    for (const capture::TableName& table : schema.WithDescendants(cascade.child)) {
-      if (cascade.key.on_delete) causes[table].insert("a deletion from " + parent.Text());
-      if (cascade.key.on_update) causes[table].insert("a change of a key in " + parent.Text());
-    }
-  }
-  std::map<capture::TableName, std::string> described;
-  for (const auto& [table, list] : causes)
-    for (const std::string& cause : list) described[table] += (cause == *list.begin() ? "" : ", ") + cause;
-  return described;
 }
 
 }  // namespace tusk::databases::binlog

@@ -1,11 +1,14 @@
 // Turns the table maps, rows and statements of committed transactions into changes of one database's tables.
 //
-// A table is copied again whenever the log does not show exactly how its rows changed: after DDL, a cascade of a foreign key, a
+// A table is copied again whenever the log does not show exactly how its rows changed: after some DDL and cascades, a
 // write that was logged as a statement or with partial rows, and a rollback of rows that were logged.
 // Errors: kCorruption, and those of the catalog and the sink.
 // Thread: one.
 #pragma once
 
+#include <mutex>
+
+#include "ingest/databases/binlog/cascades.h"
 #include "ingest/databases/binlog/event.h"
 #include "ingest/databases/binlog/row_decoder.h"
 
@@ -30,14 +33,15 @@ class TableChanges {
   Result<const Schema*> CurrentSchema();
   void InvalidateSchema();
   Result<std::vector<capture::ListedTable>> ListTables();
-  // Begins the count of dates that became NULL anew, with those of a copy.
-  void SetZeroDates(const capture::TableName& table, uint64_t count) { zero_dates_[table.name] = count; }
+  // Begins the count of dates that became NULL anew, with those of a copy. Any thread may call this.
+  void SetZeroDates(const capture::TableName& table, uint64_t count);
 
  private:
-  // What is known of a table. It is kept while the table's maps stay the same.
+  // What is known of a table. It is kept while the table's maps and its copy's columns stay the same.
   struct MappedLayout {
     capture::TableName name;
     std::string mapped_bytes;
+    std::optional<capture::SourceTable> copy;
     // This is empty if the table map cannot be read.
     std::vector<LoggedColumn> columns;
     std::unique_ptr<RowDecoder> decoder;
@@ -51,15 +55,22 @@ class TableChanges {
   void CopyNamedTables(const std::vector<capture::TableName>& names);
   Status ReadLayout(MappedLayout& layout);
   Status DeliverRows(const RowsEvent& rows, MappedLayout& layout);
-  Status DeliverRow(RowsEvent::Kind kind, RowDecoder& decoder);
-  void FollowCascades(RowsEvent::Kind kind, const MappedLayout& layout);
+  // Returns false if the row has stopped its table.
+  Result<bool> DeliverRow(RowsEvent::Kind kind, RowDecoder& decoder, bool needs_old_row);
+  // Returns the cascades that the current row sets off.
+  std::vector<const Schema::Cascade*> CascadesOfRow(const RowsEvent& rows, const MappedLayout& layout) const;
+  Cascades OpenCascades();
+  // Returns false if the table has to be copied.
+  Result<bool> EditColumns(const capture::TableName& table, const std::vector<ColumnEdit>& edits);
 
   Flavor flavor_;
   Catalog& catalog_;
   Transcoders transcoders_;
   std::optional<Schema> schema_;
+  TextByTable revisions_;
   std::map<capture::TableName, std::shared_ptr<MappedLayout>> layouts_;
   std::map<std::string, std::string> warnings_;
+  std::mutex zero_dates_mutex_;
   std::map<std::string, uint64_t> zero_dates_;
   // These are the tables that the subscription knows.
   std::vector<std::string> listed_;
@@ -74,8 +85,5 @@ class TableChanges {
   RowImage old_image_, new_image_;
   DecodedRow old_row_, new_row_;
 };
-
-// Describes the unlogged cascades that can reach each table. A copy that was followed under other ones may have missed one.
-std::map<capture::TableName, std::string> DescribeCascades(const Schema& schema);
 
 }  // namespace tusk::databases::binlog

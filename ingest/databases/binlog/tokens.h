@@ -17,6 +17,8 @@ class Tokens {
   bool at_end() const { return kind_ == Kind::kEnd; }
   // Text in double quotes counts as a name, which it is under ANSI_QUOTES.
   bool at_name() const { return kind_ == Kind::kWord || kind_ == Kind::kQuotedName; }
+  bool at_word() const { return kind_ == Kind::kWord; }
+  bool at_string() const { return kind_ == Kind::kString; }
   // Returns whether the current token is one of these keywords or signs.
   bool At(std::initializer_list<std::string_view> words) const;
   // Skips the current token if At says so.

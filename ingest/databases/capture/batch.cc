@@ -10,13 +10,11 @@
 namespace tusk::databases::capture {
 namespace {
 
-constexpr size_t kMaxPendingBytes = 64u << 20, kCopyPieceBytes = 32u << 20;
-// The engine holds a vector of this many rows several times over, so a file of wide rows is smaller.
-constexpr size_t kVectorRows = 2048, kWidePieceBytes = 8u << 20;
+constexpr size_t kMaxPendingBytes = 64u << 20;
 constexpr int64_t kMaxClockSkewMicros = 60'000'000;
-// No source has this revision, so a table that returns is copied.
-constexpr const char* kRevisionOfMissingTable = "missing";
-constexpr const char* kMissingTable = "the source no longer has or publishes the table; its rows stay as they were";
+// Each search is a query. A batch without a history that is far behind leaves the rest to a copy early.
+constexpr int kMaxSearches = 2000, kMaxSearchesWhenBehind = 20;
+constexpr int64_t kFarBehindMicros = 60'000'000;
 
 // A source takes kNotFound for a lost position.
 Status AsErrorOfBatch(const Status& status) { return status.code() == Code::kNotFound ? Aborted(status.message()) : status; }
@@ -28,21 +26,34 @@ bool OnlyAddsColumns(const SourceTable& before, const SourceTable& after) {
   return before.key == after.key && std::ranges::mismatch(before.columns, after.columns, is_same).in1 == before.columns.end();
 }
 
-// Without a stored identity, a name that has another id is the sign of another table.
-bool IsAnotherTable(const TableState& state, const SourceSnapshot::Table& described) {
-  if (!state.identity.empty()) return state.identity != described.provenance.identity;
-  return std::ranges::any_of(described.table.columns, [&state](const SourceColumn& column) {
-    const auto namesake = std::ranges::find(state.table.columns, column.name, &SourceColumn::name);
-    return namesake != state.table.columns.end() && namesake->id != column.id;
-  });
-}
-
 // As with PostgreSQL's own subscriber, an archive changes only through the log, whatever else happens to the source's table.
 void UpdateArchiveState(const ListedTable& listed, TableState* state) {
   if (state->table.columns.empty()) return;
   if (state->archive_of.empty() && listed.provenance.omits_changes) state->archive_of = listed.provenance.identity;
   if (state->archive_of.empty() || state->archive_of != listed.provenance.identity) return;
   if (state->error.empty() && OnlyAddsColumns(state->table, listed.table)) state->revision = listed.revision;
+}
+
+void NoteSourceNames(const std::vector<RenamedColumn>& renamed, TableState* state) {
+  if (state->source_names.empty()) {
+    for (const SourceColumn& column : state->table.columns) state->source_names.push_back(column.name);
+  }
+  for (std::string& name : state->source_names) {
+    const auto is_from = [&name](const RenamedColumn& one) { return text::EqualsIgnoreCase(one.from, name); };
+    if (const auto found = std::ranges::find_if(renamed, is_from); found != renamed.end()) {
+      name = found->to;
+    } else if (std::ranges::count(renamed, name, &RenamedColumn::to) > 0) {
+      // This column has been dropped, and another one takes its name.
+      name.clear();
+    }
+  }
+}
+
+Status AddNetChange(ChangeKind kind, Row old_row, Row row, int64_t time_us, NetChanges& changes) {
+  using enum ChangeKind;
+  if (kind == kInsert) return changes.Insert(row, time_us);
+  const auto old = kind == kUpdate || kind == kDelete ? NetChanges::Old::kRequired : NetChanges::Old::kOptional;
+  return kind == kUpdate || kind == kUpsert ? changes.Update(old_row, row, old, time_us) : changes.Delete(old_row, old, time_us);
 }
 
 }  // namespace
@@ -61,9 +72,19 @@ Replica Batch::ReplicaOf(const TableName& table) {
 void Batch::RevertToLastCommit(const TableName& table) {
   ReplicaOf(table).Discard();
   pending_.erase(table);
-  const auto before = committed_.tables.find(table);
-  StateOf(table).table = before == committed_.tables.end() ? SourceTable{.name = table} : before->second.table;
-  StateOf(table).identity = before == committed_.tables.end() ? "" : before->second.identity;
+  const TableState before =
+      committed_.tables.contains(table) ? committed_.tables.at(table) : TableState{.table = {.name = table}};
+  TableState& state = StateOf(table);
+  state.table = before.table;
+  state.identity = before.identity;
+  state.source_names = before.source_names;
+  for (const std::vector<RenamedColumn>& renamed : renames_[table]) NoteSourceNames(renamed, &state);
+}
+
+void Batch::StopAsMissing(const TableName& table) {
+  if (IsSpooled(table)) spool_->Abandon(table);
+  Stop(table, "the source no longer has or publishes the table; its rows stay as they were");
+  StateOf(table).revision = kRevisionOfMissingTable;
 }
 
 void Batch::Stop(const TableName& table, std::string reason) {
@@ -84,31 +105,23 @@ Status Batch::StopOnError(const TableName& table, const Status& status) {
 }
 
 void Batch::Fail(const TableName& table, std::string reason) {
+  if (IsSpooled(table)) spool_->Abandon(table);
   to_copy_.erase(table);
   ignored_.erase(table);
   if (StateOf(table).error.empty()) Stop(table, std::move(reason));
 }
 
 void Batch::CopyAgain(const TableName& table) {
+  if (IsSpooled(table)) spool_->Abandon(table);
+  if (next_.tables.contains(table) && StateOf(table).is_postponed()) return;
   to_copy_.insert(table);
   ignored_.insert(table);
 }
 
 void Batch::RenameColumns(const TableName& table, const std::vector<RenamedColumn>& renamed) {
   if (!next_.tables.contains(table)) return;
-  const auto [names, is_new] = current_names_.try_emplace(table);
-  if (is_new) {
-    for (const SourceColumn& column : StateOf(table).table.columns) names->second.push_back(column.name);
-  }
-  for (std::string& name : names->second) {
-    const auto is_from = [&name](const RenamedColumn& one) { return text::EqualsIgnoreCase(one.from, name); };
-    if (const auto found = std::ranges::find_if(renamed, is_from); found != renamed.end()) {
-      name = found->to;
-    } else if (std::ranges::count(renamed, name, &RenamedColumn::to) > 0) {
-      // This column has been dropped, and another one takes its name.
-      name.clear();
-    }
-  }
+  renames_[table].push_back(renamed);
+  NoteSourceNames(renamed, &StateOf(table));
 }
 
 // A history needs times that increase, but commits are not quite in their order, and MariaDB logs whole seconds. A time in the
@@ -119,8 +132,8 @@ void Batch::Begin(int64_t commit_time_us) {
   if (!oldest_us_) oldest_us_ = commit_time_us;
 }
 
-template <class Function>
-Status Batch::Change(const SourceTable& table, const Function& change) {
+Status Batch::Change(ChangeKind kind, const SourceTable& table, Row old_row, Row row) {
+  if (IsSpooled(table.name)) return spool_->Add(kind, next_.time_us, table, old_row, row);
   if (ignored_.contains(table.name)) return OkStatus();
   auto pending = pending_.find(table.name);
   if (pending == pending_.end() || pending->second.table() != table) {
@@ -131,7 +144,8 @@ Status Batch::Change(const SourceTable& table, const Function& change) {
     pending = pending_.try_emplace(table.name, table, with_.options.history).first;
   }
   const size_t bytes_before = pending->second.bytes();
-  if (const Status changed = change(pending->second); !changed.ok()) return StopOnError(table.name, changed);
+  if (const Status changed = AddNetChange(kind, old_row, row, next_.time_us, pending->second); !changed.ok())
+    return StopOnError(table.name, changed);
   ++next_.changes;
   pending_bytes_ += pending->second.bytes() - bytes_before;
   // A vector of wide rows must fit into the engine's memory.
@@ -144,28 +158,16 @@ Status Batch::Change(const SourceTable& table, const Function& change) {
   return flushed;
 }
 
-Status Batch::Insert(const SourceTable& table, Row row) {
-  return Change(table, [&](NetChanges& changes) { return changes.Insert(row, next_.time_us); });
-}
-
-Status Batch::Update(const SourceTable& table, Row old_row, Row row) {
-  return Change(table,
-                [&](NetChanges& changes) { return changes.Update(old_row, row, NetChanges::Old::kRequired, next_.time_us); });
-}
-
-Status Batch::Delete(const SourceTable& table, Row old_row) {
-  return Change(table, [&](NetChanges& changes) { return changes.Delete(old_row, NetChanges::Old::kRequired, next_.time_us); });
-}
-
-Status Batch::Upsert(const SourceTable& table, Row row) {
-  return Change(table, [&](NetChanges& changes) { return changes.Update({}, row, NetChanges::Old::kOptional, next_.time_us); });
-}
-
+Status Batch::Insert(const SourceTable& table, Row row) { return Change(ChangeKind::kInsert, table, {}, row); }
+Status Batch::Update(const SourceTable& table, Row old_row, Row row) { return Change(ChangeKind::kUpdate, table, old_row, row); }
+Status Batch::Delete(const SourceTable& table, Row old_row) { return Change(ChangeKind::kDelete, table, old_row, {}); }
+Status Batch::Upsert(const SourceTable& table, Row row) { return Change(ChangeKind::kUpsert, table, {}, row); }
 Status Batch::DeleteIfExists(const SourceTable& table, Row old_row) {
-  return Change(table, [&](NetChanges& changes) { return changes.Delete(old_row, NetChanges::Old::kOptional, next_.time_us); });
+  return Change(ChangeKind::kDeleteIfExists, table, old_row, {});
 }
 
 Status Batch::Truncate(const TableName& table) {
+  if (IsSpooled(table)) return spool_->Add(ChangeKind::kTruncate, next_.time_us, {.name = table}, {}, {});
   if (!next_.tables.contains(table) || ignored_.contains(table)) return OkStatus();
   if (with_.options.history) TUSK_TRY(FlushTable(table));
   pending_.erase(table);
@@ -198,18 +200,66 @@ Status Batch::Flush() {
   return OkStatus();
 }
 
-// Whatever cannot be done in place is left to a new copy.
+std::optional<FollowedTable> Batch::Followed(const TableName& table) const {
+  const auto known = next_.tables.find(table);
+  if (known == next_.tables.end() || !known->second.error.empty() || ignored_.contains(table)) return std::nullopt;
+  return FollowedTable{known->second.table, known->second.revision};
+}
+
+Result<bool> Batch::HasOnly(const TableName& table, size_t column, Row values) {
+  TUSK_TRY(FlushTable(table));
+  if (!Followed(table)) return false;
+  Result<bool> answer = ReplicaOf(table).HasOnly(column, values);
+  TUSK_TRY(StopOnError(table, answer.status()));
+  return answer.ok() && *answer;
+}
+
+Result<std::optional<Tuples>> Batch::FindKeys(const TableName& table, const std::vector<size_t>& columns, const Tuples& wanted) {
+  const bool is_behind = !with_.options.history && with_.now_us() - next_.time_us > kFarBehindMicros;
+  ++searches_;
+  if (searches_ > (is_behind ? kMaxSearchesWhenBehind : kMaxSearches)) return std::optional<Tuples>();
+  if (pending_.contains(table) && pending_.at(table).LacksValues(columns)) TUSK_TRY(FlushTable(table));
+  if (!Followed(table)) return std::optional<Tuples>();
+  auto keys = ReplicaOf(table).FindKeys(columns, wanted);
+  TUSK_TRY(StopOnError(table, keys.status()));
+  if (!keys.ok()) return std::optional<Tuples>();
+  if (*keys && pending_.contains(table)) pending_.at(table).CorrectFoundKeys(columns, wanted, &**keys);
+  return keys;
+}
+
+Result<bool> Batch::AlterReplica(SourceTable before, const SourceTable& after, const InitialValues& initial) {
+  TUSK_TRY(FlushTable(after.name));
+  const TableState& state = StateOf(after.name);
+  if (!state.error.empty()) return false;
+  Replica replica(with_.workspace, with_.subscription_id, with_.options, std::move(before), state.text_columns);
+  const Status altered = replica.Alter(after, initial);
+  if (!IsErrorOfTable(altered)) TUSK_TRY(AsErrorOfBatch(altered));
+  if (!altered.ok()) RetractChanges(after.name);
+  return altered.ok();
+}
+
+Result<bool> Batch::Alter(const SourceTable& table, const InitialValues& initial) {
+  TableState& state = StateOf(table.name);
+  const SourceTable before = WithPlacesAsIds(state.table);
+  // The source may write a column in another way if it is stored as text.
+  for (const SourceColumn& column : table.columns) {
+    const auto old = std::ranges::find(before.columns, column.id, &SourceColumn::id);
+    const bool was_text = old != before.columns.end() && state.text_columns.contains(old->name);
+    if (was_text != state.text_columns.contains(column.name)) return false;
+  }
+  TUSK_ASSIGN(const bool is_altered, AlterReplica(before, table, initial));
+  if (!is_altered) return false;
+  state.table = table;
+  for (SourceColumn& column : state.table.columns) column.id = 0;
+  state.source_names.clear();
+  return true;
+}
+
 Status Batch::FollowRevision(const ListedTable& listed) {
   TableState& state = StateOf(listed.name);
   if (state.table != listed.table) {
-    TUSK_TRY(FlushTable(listed.name));
-    if (!state.error.empty()) return OkStatus();
-    const Status altered = ReplicaOf(listed.name).Alter(listed.table, listed.initial_values);
-    if (IsErrorOfTable(altered)) {
-      RetractChanges(listed.name);
-      return OkStatus();
-    }
-    TUSK_TRY(AsErrorOfBatch(altered));
+    TUSK_ASSIGN(const bool is_altered, AlterReplica(state.table, listed.table, listed.initial_values));
+    if (!is_altered) return OkStatus();
     state.table = listed.table;
   }
   state.revision = listed.revision;
@@ -230,6 +280,7 @@ Status Batch::Compare(const std::vector<ListedTable>& listed) {
   listed_revisions_.clear();
   for (const ListedTable& table : listed) {
     listed_revisions_[table.name] = table.revision;
+    if (IsSpooled(table.name)) continue;
     TUSK_TRY(Revise(table).status());
     const auto known = next_.tables.find(table.name);
     if (known == next_.tables.end() || known->second.revision != table.revision || ignored_.contains(table.name))
@@ -237,8 +288,7 @@ Status Batch::Compare(const std::vector<ListedTable>& listed) {
   }
   for (auto& [name, state] : next_.tables) {
     if (listed_revisions_.contains(name) || state.revision == kRevisionOfMissingTable) continue;
-    Stop(name, kMissingTable);
-    state.revision = kRevisionOfMissingTable;
+    StopAsMissing(name);
   }
   std::erase_if(to_copy_, [this](const TableName& name) { return !listed_revisions_.contains(name); });
   return OkStatus();
@@ -253,98 +303,10 @@ void Batch::ObeyDefinition(int64_t refreshes) {
   };
   if (is_refreshed) std::erase_if(next_.tables, is_forgotten);
   for (const auto& [name, state] : next_.tables) {
+    if (IsSpooled(name)) continue;
     const bool is_retried = is_refreshed && !state.error.empty();
     if (is_retried || state.text_columns != with_.options.TextColumnsOf(name)) to_copy_.insert(name);
   }
-}
-
-void Batch::CopyAllAgain() {
-  for (const auto& [name, state] : next_.tables) to_copy_.insert(name);
-}
-
-Result<Replica> Batch::RedefineForCopy(const SourceSnapshot::Table& described) {
-  const SourceTable& table = described.table;
-  const TableState& state = StateOf(table.name);
-  SourceTable before = state.table, after = table;
-  if (IsAnotherTable(state, described)) {
-    for (SourceColumn& column : after.columns) column.id = 0;
-  }
-  // The replica matches columns by their ids, so renamed ones get the number of their old place.
-  if (const auto names = current_names_.extract(table.name)) {
-    for (size_t i = 0; i < before.columns.size(); ++i) before.columns[i].id = static_cast<int64_t>(i) + 1;
-    for (SourceColumn& column : after.columns)
-      column.id = std::ranges::find(names.mapped(), column.name) - names.mapped().begin() + 1;
-  }
-  Replica replica(with_.workspace, with_.subscription_id, with_.options, std::move(before), state.text_columns);
-  TUSK_TRY(replica.Redefine(after, false));
-  return replica;
-}
-
-Status Batch::CopyRows(SourceSnapshot& snapshot, const SourceSnapshot::Table& described, int64_t time_us) {
-  const SourceTable& table = described.table;
-  TUSK_TRY(with_.progress(&table.name, 0));
-  TUSK_ASSIGN(Replica replica, RedefineForCopy(described));
-  std::string lines;
-  int64_t rows = 0;
-  size_t piece_rows = 0;
-  Status stored;
-  const Status copied = snapshot.Copy(table, [&](Row row) {
-    AppendCopyFields(row, &lines);
-    lines += '\n';
-    ++rows;
-    ++piece_rows;
-    if (lines.size() < (piece_rows < kVectorRows ? kWidePieceBytes : kCopyPieceBytes)) return OkStatus();
-    piece_rows = 0;
-    stored = replica.Append(lines);
-    lines.clear();
-    if (stored.ok()) stored = with_.progress(&table.name, rows);
-    return stored;
-  });
-  TUSK_TRY(stored);
-  if (copied.code() == Code::kFailedPrecondition || copied.code() == Code::kPermissionDenied)
-    return sql::Refuse(sql::sqlstate::kInvalidParameter, sql::ToPlainStatus(copied).message());
-  TUSK_TRY(copied);
-  TUSK_TRY(replica.Append(lines));
-  TUSK_TRY(replica.AlignHistoryAt(time_us));
-  TableState& state = StateOf(table.name);
-  state.table = table;
-  state.identity = described.provenance.identity;
-  state.copied_rows = rows;
-  return with_.progress(&table.name, rows);
-}
-
-Status Batch::Copy(SourceSnapshot& snapshot, const TableName& table, int64_t time_us) {
-  if (!to_copy_.contains(table)) return OkStatus();
-  if (with_.options.history || !StateOf(table).archive_of.empty()) TUSK_TRY(FlushTable(table));
-  pending_.erase(table);
-  to_copy_.erase(table);
-  ignored_.erase(table);
-  TableState& state = StateOf(table);
-  state.text_columns = with_.options.TextColumnsOf(table);
-  const Result<SourceSnapshot::Table> described = snapshot.Describe(table);
-  const Code code = described.status().code();
-  if (code == Code::kNotFound) {
-    Stop(table, kMissingTable);
-    state.revision = kRevisionOfMissingTable;
-    // The table has come and gone between two commits.
-    if (state.table.columns.empty()) next_.tables.erase(table);
-    return OkStatus();
-  }
-  if (code == Code::kFailedPrecondition || code == Code::kPermissionDenied) {
-    Stop(table, sql::ToPlainStatus(described.status()).message());
-    if (listed_revisions_.contains(table)) state.revision = listed_revisions_.at(table);
-    return OkStatus();
-  }
-  if (!described.ok()) return described.status();
-  state.revision = described->revision;
-  if (!state.archive_of.empty() || described->provenance.omits_changes) {
-    if (const Status checked = ReplicaOf(table).CheckHasNoArchivedRows(); !checked.ok()) return StopOnError(table, checked);
-  }
-  state.archive_of = described->provenance.omits_changes ? described->provenance.identity : "";
-  state.error.clear();
-  next_.time_us = std::max(next_.time_us + (time_us == copied_at_us_ ? 0 : 1), time_us);
-  copied_at_us_ = time_us;
-  return StopOnError(table, CopyRows(snapshot, *described, next_.time_us));
 }
 
 Status Batch::CheckInvariants() const {

@@ -12,6 +12,7 @@
 #include <string>
 #include <vector>
 
+#include "ingest/databases/capture/change_spool.h"
 #include "ingest/databases/capture/replica.h"
 #include "ingest/databases/capture/subscription_state.h"
 
@@ -41,6 +42,11 @@ class Batch final : public ChangeSink {
   Status Truncate(const TableName& table) override;
   Status Define(const SourceTable& table) override;
   Result<bool> Revise(const ListedTable& listed) override;
+  std::optional<FollowedTable> Followed(const TableName& table) const override;
+  Result<bool> Alter(const SourceTable& table, const InitialValues& initial) override;
+  Result<bool> HasOnly(const TableName& table, size_t column, Row values) override;
+  Result<std::optional<Tuples>> FindKeys(const TableName& table, const std::vector<size_t>& columns,
+                                         const Tuples& wanted) override;
   void CopyAgain(const TableName& table) override;
   void RenameColumns(const TableName& table, const std::vector<RenamedColumn>& renamed) override;
   void RetractChanges(const TableName& table) override;
@@ -54,6 +60,10 @@ class Batch final : public ChangeSink {
   std::vector<TableName> tables_to_copy() const { return {to_copy_.begin(), to_copy_.end()}; }
   // The batch must have reached the snapshot's position. `time_us` is when the snapshot was taken.
   Status Copy(SourceSnapshot& snapshot, const TableName& table, int64_t time_us);
+  // The table stays as of its last commit until a later batch copies it. An archive would lose rows, and cannot be postponed.
+  bool Postpone(const TableName& table);
+  // The further changes of the spool's tables go there. They get times after that of their copy.
+  void UseSpool(ChangeSpool& spool, int64_t copied_at_us);
 
   // Writes the changes that wait in memory.
   Status Flush();
@@ -64,8 +74,13 @@ class Batch final : public ChangeSink {
   Status CheckInvariants() const;
 
  private:
-  template <class Function>
-  Status Change(const SourceTable& table, const Function& change);
+  // The engine holds a vector of this many rows several times over, so a file of wide rows is smaller.
+  static constexpr size_t kVectorRows = 2048, kWidePieceBytes = 8u << 20;
+
+  Status Change(ChangeKind kind, const SourceTable& table, Row old_row, Row row);
+  bool IsSpooled(const TableName& table) const { return spool_ != nullptr && spool_->Has(table); }
+  // `before` has the copy's columns, with the ids by which `after` names them. Returns false if the table is to be copied.
+  Result<bool> AlterReplica(SourceTable before, const SourceTable& after, const InitialValues& initial);
   Status FollowRevision(const ListedTable& listed);
   Status FlushTable(const TableName& table);
   // Gives the replica the described columns, without rows.
@@ -75,6 +90,7 @@ class Batch final : public ChangeSink {
   Replica ReplicaOf(const TableName& table);
   void RevertToLastCommit(const TableName& table);
   void Stop(const TableName& table, std::string reason);
+  void StopAsMissing(const TableName& table);
   // Stops the table if the error is its own, and otherwise returns it.
   Status StopOnError(const TableName& table, const Status& status);
 
@@ -86,8 +102,10 @@ class Batch final : public ChangeSink {
   // The changes of an ignored table no longer fit its rows. It is among those to copy.
   std::set<TableName> to_copy_, ignored_;
   std::map<TableName, std::string> listed_revisions_;
-  // For each column of a table's copy, the name that it has at the source by now.
-  std::map<TableName, std::vector<std::string>> current_names_;
+  // The renames of each statement since the last commit.
+  std::map<TableName, std::vector<std::vector<RenamedColumn>>> renames_;
+  ChangeSpool* spool_ = nullptr;
+  int searches_ = 0;
   std::optional<int64_t> oldest_us_;
   // The tables of one snapshot get one time in their histories.
   int64_t copied_at_us_ = 0;

@@ -50,6 +50,12 @@ struct SourceTable {
   bool operator==(const SourceTable&) const = default;
 };
 
+// Numbers the columns from 1.
+inline SourceTable WithPlacesAsIds(SourceTable table) {
+  for (size_t i = 0; i < table.columns.size(); ++i) table.columns[i].id = static_cast<int64_t>(i) + 1;
+  return table;
+}
+
 // If a source leaves out a kind of change, such as deletions, the copy is an archive: it has rows that the source cannot give again.
 struct Provenance {
   // It differs for another table of the same name. Only a source with ids of columns, or with archives, needs one.
@@ -90,6 +96,15 @@ struct RenamedColumn {
   bool operator==(const RenamedColumn&) const = default;
 };
 
+// A table whose copy has all delivered changes. It is valid until the next call of the sink.
+struct FollowedTable {
+  const SourceTable& table;
+  const std::string& revision;
+};
+
+// Each has the texts of some columns of a row, none of which is NULL.
+using Tuples = std::vector<std::vector<std::string>>;
+
 // Users see a position only up to this character.
 inline constexpr char kPositionDetails = '\n';
 
@@ -119,10 +134,20 @@ class ChangeSink {
   virtual Status Define(const SourceTable& table) = 0;
   // Takes a listing that is newer than the last one. Returns whether the copy now has its revision and columns.
   virtual Result<bool> Revise(const ListedTable&) { return false; }
+  virtual std::optional<FollowedTable> Followed(const TableName&) const { return std::nullopt; }
+  // These three are for a followed table of a source whose columns have no ids. Here, a column's id is its former place, from 1,
+  // and higher for a new one. Returns false if the table has to be copied instead.
+  virtual Result<bool> Alter(const SourceTable&, const InitialValues&) { return false; }
+  // Returns whether the column has no other values than these.
+  virtual Result<bool> HasOnly(const TableName&, size_t /*column*/, Row /*values*/) { return false; }
+  // Returns the keys of the rows that have one of the tuples in these columns, or nothing if a copy is cheaper than finding them.
+  virtual Result<std::optional<Tuples>> FindKeys(const TableName&, const std::vector<size_t>& /*columns*/, const Tuples&) {
+    return std::optional<Tuples>();
+  }
   // The table's further changes are ignored, and it is copied before the next commit.
   virtual void CopyAgain(const TableName& table) = 0;
-  // A source whose columns have no ids tells the renames of one statement before CopyAgain, so that the history keeps their
-  // values. Letter case does not count in the old names.
+  // A source whose columns have no ids tells the renames of one statement before Alter or CopyAgain, so that the history keeps
+  // their values. Letter case does not count in the old names.
   virtual void RenameColumns(const TableName&, const std::vector<RenamedColumn>&) {}
   // Before CopyAgain, this says that some delivered changes were rolled back, so that they must not enter the history.
   virtual void RetractChanges(const TableName&) {}
@@ -170,6 +195,10 @@ class ChangeSource {
   virtual Result<std::optional<std::vector<ListedTable>>> ListTables() = 0;
   // It may be called between two calls of Read, and Read may be called while the snapshot exists.
   virtual Result<std::unique_ptr<SourceSnapshot>> TakeSnapshot(const std::vector<TableName>& tables) = 0;
+  // If a snapshot would have to wait, or a table is large, the other tables go on meanwhile. Another thread uses the snapshot of
+  // a large table.
+  virtual Result<bool> CanTakeSnapshotAtOnce() { return true; }
+  virtual Result<bool> IsLarge(const TableName&) { return false; }
 
   // Read continues after this position. Minutes may pass between two calls of Read.
   virtual Status Start(const std::string& position) = 0;

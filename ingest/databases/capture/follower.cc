@@ -19,8 +19,6 @@ using SteadyClock = std::chrono::steady_clock;
 constexpr std::chrono::milliseconds kHoldPollInterval{50};
 constexpr std::chrono::seconds kNoWait{0}, kReadSlice{1}, kMeasurementInterval{5};
 constexpr std::chrono::minutes kVacuumInterval{10};
-// Tables that change all the time must not keep a batch from ending.
-constexpr int kMaxComparisons = 3;
 
 TableStatus& StatusOfTable(const SubscriptionOptions& options, const TableName& table, SubscriptionStatus& status) {
   const auto is_same = [&table](const TableStatus& shown) { return table == TableName{shown.source_schema, shown.source_name}; };
@@ -54,6 +52,7 @@ Status Follower::Run() {
   TUSK_ASSIGN(source_, with_.open_source());
   next_vacuum_ = SteadyClock::now() + kVacuumInterval / 10;
   Status failure = Follow();
+  background_.reset();
   if (!is_lost_) return failure;
   // The source has forgotten this position also if another job has gone on from it.
   TUSK_ASSIGN(const SubscriptionState stored, LoadState(files, with_.directory));
@@ -88,9 +87,11 @@ Status Follower::Follow() {
     TUSK_ASSIGN(const auto hold, CurrentHold());
     if (!hold) hold_token_ = hold_state_ = "";
     TUSK_TRY(hold ? ObeyHold(*hold) : Step("").status());
-    stepped_at_ = SteadyClock::now();
+    if (background_ && background_->HasEnded()) TUSK_TRY(FinishBackgroundCopy());
+    // A copy that keeps failing is no progress.
+    if (!background_) stepped_at_ = SteadyClock::now();
     with_.control.Update([this](SubscriptionStatus& status) {
-      status.state = "running";
+      status.state = postponed_since_ ? "copying" : "running";
       status.error.clear();
       status.hold_token = hold_token_;
       status.hold_state = hold_state_;
@@ -99,6 +100,8 @@ Status Follower::Follow() {
 }
 
 Result<std::optional<sql::subscriptions::Hold>> Follower::CurrentHold() {
+  // A hold is for a position of all tables.
+  if (postponed_since_) return std::optional<sql::subscriptions::Hold>();
   TUSK_ASSIGN(auto hold, sql::subscriptions::ReadHold(with_.warehouse.catalog().files(), with_.directory));
   if (hold && hold->expires_ms < Clock::System().WallMillis()) hold.reset();
   return hold;
@@ -120,6 +123,7 @@ Result<bool> Follower::Step(const std::string& position) {
   };
   Batch batch({workspace, with_.subscription_id, with_.options, progress, [] { return Clock::System().WallMillis() * 1000; }},
               state_);
+  if (background_) background_->CollectChangesOf(batch);
   // A refresh stays pending until the source has been read, so that it also repairs a slot that a first copy has lacked.
   batch.ObeyDefinition(is_started_ || is_reset_ ? with_.refreshes : state_.refreshes);
   if (!is_started_) batch.CopyAllAgain();
@@ -128,22 +132,19 @@ Result<bool> Follower::Step(const std::string& position) {
   const Time read_at = SteadyClock::now();
   // The catalog is read after the changes, so it shows all that has happened to the tables before them.
   TUSK_TRY(CompareTables(batch));
-  int rounds = 0;
-  while (!batch.tables_to_copy().empty() || (!is_started_ && rounds == 0)) {
-    TUSK_TRY(CopyTables(batch));
-    if (++rounds < kMaxComparisons && is_started_) TUSK_TRY(CompareTables(batch));
-  }
+  TUSK_ASSIGN(const bool has_copied, CopyOrPostponeTables(batch, is_started_ && position.empty()));
   TUSK_TRY(batch.CheckInvariants());
   TUSK_TRY(batch.Flush());
-  if (batch.state() != state_) TUSK_TRY(Commit(workspace, batch));
+  if (batch.state() != state_) TUSK_TRY(Commit(workspace, batch.state(), batch.oldest_us()));
   if (!batch.oldest_us()) with_.control.Update([](SubscriptionStatus& status) { status.lag_ms = 0; });
   ShowState();
-  with_.control.ExpectCommit(source_->BehindSince().value_or(read_at) + with_.options.commit_interval);
+  with_.control.ExpectCommit(std::min(source_->BehindSince().value_or(read_at), postponed_since_.value_or(read_at)) +
+                             with_.options.commit_interval);
   // However long commits take, a part of the time is left for reading.
   const Time now = SteadyClock::now();
   next_commit_ = std::max(read_at + with_.options.commit_interval,
                           now + std::min<SteadyClock::duration>((now - read_at) / 2, 2 * kReadSlice));
-  return rounds > 0;
+  return has_copied;
 }
 
 Status Follower::ReadUntil(Batch& batch, const std::string& position) {
@@ -167,46 +168,28 @@ Status Follower::ReadForInterval(Batch& batch) {
 }
 
 Status Follower::CompareTables(Batch& batch) {
-  TUSK_ASSIGN(const std::optional<std::vector<ListedTable>> listed, source_->ListTables());
+  TUSK_ASSIGN(std::optional<std::vector<ListedTable>> listed, source_->ListTables());
   is_listing_current_ = true;
   if (!listed) return OkStatus();
-  warnings_.clear();
-  for (const ListedTable& table : *listed) warnings_[table.name] = table.warning;
-  return batch.Compare(*listed);
+  listed_ = std::move(*listed);
+  return batch.Compare(listed_);
 }
 
-Status Follower::CopyTables(Batch& batch) {
-  const std::vector<TableName> names = batch.tables_to_copy();
-  for (const TableName& name : names) TUSK_TRY(ShowCopy(name, 0));
-  const int64_t time_us = Clock::System().WallMillis() * 1000;
-  TUSK_ASSIGN(const std::unique_ptr<SourceSnapshot> snapshot, source_->TakeSnapshot(names));
-  is_listing_current_ = false;
-  if (is_started_) {
-    TUSK_TRY(ReadUntil(batch, snapshot->position()));
-  } else {
-    batch.Commit(snapshot->position());
-  }
-  // Copies of two tables whose changes keep asking for each other end only if one snapshot has both.
-  if (batch.tables_to_copy().size() > names.size()) return OkStatus();
-  for (const TableName& name : names) TUSK_TRY(batch.Copy(*snapshot, name, time_us));
-  return OkStatus();
-}
-
-Status Follower::Commit(Workspace& workspace, const Batch& batch) {
+Status Follower::Commit(Workspace& workspace, SubscriptionState next, std::optional<int64_t> oldest_us) {
   dfs::FileSystem& files = with_.warehouse.catalog().files();
-  SubscriptionState next = batch.state();
   ++next.batches;
   TUSK_TRY(with_.control.Continue());
   TUSK_ASSIGN(const std::vector<dfs::RenameStep> moves, StageState(files, with_.directory, next, workspace.context().id));
   TUSK_ASSIGN(const std::vector<std::string> changed, workspace.Commit(moves));
   for (const auto& [name, table] : next.tables) {
-    if (!table.error.empty() && (!state_.tables.contains(name) || state_.tables.at(name).error != table.error))
+    if (!table.error.empty() && !table.is_postponed() &&
+        (!state_.tables.contains(name) || state_.tables.at(name).error != table.error))
       LOG(WARNING) << "the subscription in " << with_.directory << " no longer follows " << name.Text() << ": " << table.error;
   }
   state_ = std::move(next);
-  with_.control.Update([&batch](SubscriptionStatus& status) {
+  with_.control.Update([oldest_us](SubscriptionStatus& status) {
     status.committed_ms = Clock::System().WallMillis();
-    if (batch.oldest_us()) status.lag_ms = std::max<int64_t>(0, *status.committed_ms - *batch.oldest_us() / 1000);
+    if (oldest_us) status.lag_ms = std::max<int64_t>(0, *status.committed_ms - *oldest_us / 1000);
   });
   if (is_started_) TUSK_TRY(source_->Confirm(state_.position));
   changed_since_vacuum_.insert(changed.begin(), changed.end());
@@ -230,9 +213,13 @@ void Follower::VacuumIfDue() {
 }
 
 void Follower::ShowState() {
+  const bool has_postponed = std::ranges::any_of(state_.tables, [](const auto& entry) { return entry.second.is_postponed(); });
+  postponed_since_ = has_postponed ? std::optional(postponed_since_.value_or(SteadyClock::now())) : std::nullopt;
+  std::map<TableName, std::string> warnings;
+  for (const ListedTable& table : listed_) warnings[table.name] = table.warning;
   std::vector<TableStatus> shown;
   for (const auto& [name, table] : state_.tables) {
-    std::string warning = warnings_[name];
+    std::string warning = warnings[name];
     if (!table.archive_of.empty()) {
       warning += warning.empty() ? "" : "; ";
       warning += "the publication leaves out or has left out some changes, so the copy is an archive and may differ";
@@ -243,9 +230,14 @@ void Follower::ShowState() {
     }
     shown.push_back({name.schema, name.name, with_.options.TargetOf(name).schema, name.name,
                      table.error.empty() ? "ready" : "stopped", table.error, std::move(warning), table.copied_rows});
+    if (!table.is_postponed()) continue;
+    shown.back().state = "copying";
+    shown.back().error.clear();
+    shown.back().copied_rows = background_ ? background_->CopiedRows(name) : 0;
   }
   with_.control.Update([&](SubscriptionStatus& status) {
     status.position = state_.position.substr(0, state_.position.find(kPositionDetails));
+    if (has_postponed && status.error.empty()) status.state = "copying";
     status.batches = state_.batches;
     status.changes = state_.changes;
     status.tables = std::move(shown);

@@ -13,6 +13,7 @@
 #include <string>
 #include <vector>
 
+#include "ingest/databases/capture/background_copy.h"
 #include "ingest/databases/capture/batch.h"
 #include "ingest/databases/capture/job_control.h"
 #include "ingest/databases/capture/maintenance.h"
@@ -25,6 +26,8 @@ class Follower {
     warehouse::Warehouse& warehouse;
     JobControl& control;
     std::function<Result<std::unique_ptr<ChangeSource>>()> open_source;
+    // It is for a copy in the background.
+    std::function<Result<std::unique_ptr<warehouse::Warehouse>>()> open_warehouse;
     std::string subscription_id, directory;
     SubscriptionOptions options;
     int64_t refreshes = 0;
@@ -49,7 +52,14 @@ class Follower {
   Status ReadForInterval(Batch& batch);
   Status CompareTables(Batch& batch);
   Status CopyTables(Batch& batch);
-  Status Commit(Workspace& workspace, const Batch& batch);
+  // Returns whether the batch has copied a table.
+  Result<bool> CopyOrPostponeTables(Batch& batch, bool may_postpone);
+  // Returns those whose copy can begin in the background.
+  Result<std::vector<TableName>> PostponeLongCopies(Batch& batch);
+  Status StartBackgroundCopy(Batch& batch, const std::vector<TableName>& tables);
+  Status FinishBackgroundCopy();
+  // `oldest_us` is as in Batch.
+  Status Commit(Workspace& workspace, SubscriptionState next, std::optional<int64_t> oldest_us);
   void VacuumIfDue();
   Status NoteLoss(const Status& status);
   void ShowState();
@@ -62,7 +72,11 @@ class Follower {
   FieldsByType known_types_;
   KeyIndexes indexes_;
   FilesByTable too_wide_;
-  std::map<TableName, std::string> warnings_;
+  std::vector<ListedTable> listed_;
+  std::unique_ptr<BackgroundCopy> background_;
+  // The postponed tables that are large, with the number of copies that have begun.
+  std::map<TableName, int> background_attempts_;
+  std::optional<Time> postponed_since_;
   std::set<std::string> changed_since_vacuum_;
   bool is_started_ = false, is_lost_ = false, is_reset_ = false;
   // A source may deliver only the changes of the tables that it has last listed, so no listing may be older than a copy.

@@ -24,6 +24,7 @@ constexpr int kQuietConflicts = 3;
 // The engine spills to local files beyond its limit. That does not work for a page of a Parquet file or a vector of 2,048 values,
 // so very wide rows need a higher one.
 constexpr int kEngineMebibytes = 192, kMaxMemoryDoublings = 4;
+constexpr const char* kCopySpillSuffix = "-copy";
 
 }  // namespace
 
@@ -38,6 +39,7 @@ Job::~Job() {
   warehouse_.reset();
   std::error_code error;
   std::filesystem::remove_all(options_.spill_folder, error);
+  std::filesystem::remove_all(options_.spill_folder + kCopySpillSuffix, error);
 }
 
 Status Job::Follow(JobClock::time_point* worked_at) {
@@ -49,11 +51,18 @@ Status Job::Follow(JobClock::time_point* worked_at) {
     TUSK_ASSIGN(std::shared_ptr<dfs::FileSystem> files, dfs::FileSystem::Connect(client));
     TUSK_ASSIGN(warehouse_, warehouse::Warehouse::Open(std::move(files), options_.warehouse, options_.spill_folder));
   }
-  TUSK_TRY(warehouse_->engine().Execute(
-      FormatSql("SET memory_limit = {}", SqlString(std::to_string(kEngineMebibytes << memory_doublings_) + "MiB"))));
+  const std::string limit_memory =
+      FormatSql("SET memory_limit = {}", SqlString(std::to_string(kEngineMebibytes << memory_doublings_) + "MiB"));
+  TUSK_TRY(warehouse_->engine().Execute(limit_memory));
+  const auto open_second_warehouse = [&] {
+    auto second = warehouse::Warehouse::Open(warehouse_->catalog().shared_files(), options_.warehouse,
+                                             options_.spill_folder + kCopySpillSuffix);
+    const Status limited = second.ok() ? (*second)->engine().Execute(limit_memory) : second.status();
+    return limited.ok() ? std::move(second) : limited;
+  };
   Follower follower({*warehouse_, control_, [&] { return OpenSource(subscription, options, options_.allowed_hosts); },
-                     subscription.id, sql::remote::SubscriptionFolder(options_.warehouse, subscription), options,
-                     subscription.refreshes});
+                     open_second_warehouse, subscription.id, sql::remote::SubscriptionFolder(options_.warehouse, subscription),
+                     options, subscription.refreshes});
   Status failure = follower.Run();
   *worked_at = follower.stepped_at().value_or(*worked_at);
   return failure;

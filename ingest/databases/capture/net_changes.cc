@@ -29,7 +29,39 @@ std::string FillUnchanged(std::string_view line, std::string_view before) {
   return filled;
 }
 
+std::string FieldsOfLine(std::string_view line, const std::vector<size_t>& columns) {
+  const std::vector<std::string_view> fields = SplitCopyFields(line);
+  std::string chosen;
+  for (size_t i = 0; i < columns.size(); ++i) chosen.append(i == 0 ? "" : "\t").append(fields[columns[i]]);
+  return chosen;
+}
+
+// This reverses LineOfTuple.
+std::vector<std::string> TupleOfLine(std::string_view line) {
+  std::vector<std::string> tuple(1);
+  for (size_t i = 0; i < line.size(); ++i) {
+    if (line[i] == '\t') {
+      tuple.emplace_back();
+    } else if (line[i] == '\\') {
+      ++i;
+      tuple.back() += line[i] == 't' ? '\t' : line[i] == 'n' ? '\n' : line[i] == 'r' ? '\r' : line[i];
+    } else {
+      tuple.back() += line[i];
+    }
+  }
+  return tuple;
+}
+
 }  // namespace
+
+std::string LineOfTuple(const std::vector<std::string>& tuple) {
+  std::vector<Value> values;
+  values.reserve(tuple.size());
+  for (const std::string& text : tuple) values.push_back({Value::Kind::kText, text});
+  std::string line;
+  AppendCopyFields(values, &line);
+  return line;
+}
 
 void AppendCopyFields(Row row, std::string* line) {
   const auto is_special = [](char c) { return c == '\\' || c == '\t' || c == '\n' || c == '\r'; };
@@ -59,11 +91,7 @@ std::vector<size_t> IdentifyingColumns(const SourceTable& table) {
 }
 
 std::string KeyOfLine(const SourceTable& table, std::string_view line) {
-  if (table.key.empty()) return std::string(line);
-  const std::vector<std::string_view> fields = SplitCopyFields(line);
-  std::string key;
-  for (size_t i = 0; i < table.key.size(); ++i) key.append(i == 0 ? "" : "\t").append(fields[table.key[i]]);
-  return key;
+  return table.key.empty() ? std::string(line) : FieldsOfLine(line, table.key);
 }
 
 std::string DescribeKey(const SourceTable& table, std::string_view key) {
@@ -170,6 +198,34 @@ Status NetChanges::Update(Row old_row, Row row, Old old, int64_t time_us) {
   entry.from_us = time_us;
   by_key_.emplace(std::move(key), number);
   return OkStatus();
+}
+
+std::vector<std::string_view> NetChanges::AllRows() const {
+  std::vector<std::string_view> rows;
+  rows.reserve(versions_.size() + entries_.size());
+  for (const Version& version : versions_) rows.emplace_back(version.row);
+  for (const Entry& entry : entries_) {
+    if (entry.row) rows.emplace_back(*entry.row);
+  }
+  return rows;
+}
+
+bool NetChanges::LacksValues(const std::vector<size_t>& columns) const {
+  return std::ranges::any_of(entries_, [&columns](const Entry& entry) {
+    if (!entry.row || entry.row->find(kUnchangedField) == std::string::npos) return false;
+    const std::vector<std::string_view> fields = SplitCopyFields(*entry.row);
+    return std::ranges::any_of(columns, [&fields](size_t column) { return fields[column] == kUnchangedField; });
+  });
+}
+
+void NetChanges::CorrectFoundKeys(const std::vector<size_t>& columns, const Tuples& wanted, Tuples* keys) const {
+  std::erase_if(*keys, [this](const std::vector<std::string>& key) { return taken_.contains(LineOfTuple(key)); });
+  std::unordered_set<std::string> lines;
+  for (const std::vector<std::string>& tuple : wanted) lines.insert(LineOfTuple(tuple));
+  for (const Entry& entry : entries_) {
+    if (entry.row && lines.contains(FieldsOfLine(*entry.row, columns)))
+      keys->push_back(TupleOfLine(KeyOfLine(table_, *entry.row)));
+  }
 }
 
 Status NetChanges::CheckInvariants() const {

@@ -18,6 +18,7 @@ namespace tusk::databases::capture {
 inline constexpr std::string_view kNullField = "\\N", kUnchangedField = "\\u";
 
 void AppendCopyFields(Row row, std::string* line);
+std::string LineOfTuple(const std::vector<std::string>& tuple);
 std::vector<std::string_view> SplitCopyFields(std::string_view line);
 // Returns the indexes of the key's columns, or of all columns if the table has no key.
 std::vector<size_t> IdentifyingColumns(const SourceTable& table);
@@ -52,9 +53,16 @@ class NetChanges {
   Status Update(Row old_row, Row row, Old old, int64_t time_us);
   Status Delete(Row old_row, Old old, int64_t time_us);
 
+  // Whether a row takes one of these columns from its stored row.
+  bool LacksValues(const std::vector<size_t>& columns) const;
+  // Turns the result of ChangeSink::FindKeys for the stored rows into that after the changes, which lack none of those values.
+  void CorrectFoundKeys(const std::vector<size_t>& columns, const Tuples& wanted, Tuples* keys) const;
+
   const SourceTable& table() const { return table_; }
   const std::vector<Entry>& entries() const { return entries_; }
   const std::vector<Version>& versions() const { return versions_; }
+  // Returns those of the versions and of the entries.
+  std::vector<std::string_view> AllRows() const;
   // An estimate of the memory in use.
   size_t bytes() const { return bytes_; }
   // For tests, while no change has failed. It looks at every entry.

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/text/delimited.h"
 #include "common/text/sql_template.h"
 #include "ingest/databases/capture/column_changes.h"
 #include "ingest/databases/capture/enum_types.h"
@@ -12,6 +13,7 @@
 #include "sqlgateway/execution/warehouse/data_files.h"
 #include "sqlgateway/execution/warehouse/delta_properties.h"
 #include "sqlgateway/execution/warehouse/indexed_dependencies.h"
+#include "sqlgateway/execution/warehouse/table_properties.h"
 #include "sqlgateway/storage/tables/keys.h"
 #include "sqlgateway/storage/tables/protocol_rules.h"
 
@@ -73,6 +75,11 @@ Replica::Replica(Workspace& workspace, const std::string& subscription_id, const
 std::vector<SourceColumn> Replica::StoredColumns(const SourceTable& source, bool of_history) const {
   std::vector<SourceColumn> columns = source.columns;
   for (SourceColumn& column : columns) {
+    for (const auto& [index, width] : widths_) {
+      const SourceColumn& old = source_.columns[index];
+      if (column.type == "numeric" && (column.id == 0 ? column.name == old.name : column.id == old.id))
+        column.type = width.Type();
+    }
     if (text_columns_.contains(column.name)) column = {column.name, "text", column.id};
     if (!column.enum_type.name.empty()) column.enum_type = options_.TargetOf(column.enum_type);
   }
@@ -93,7 +100,44 @@ Result<std::optional<warehouse::Target>> Replica::FindOwn(bool of_history) {
                      "Drop or rename it, and run ALTER SUBSCRIPTION ... REFRESH PUBLICATION.");
 }
 
+Status Replica::ReadNumericWidths() {
+  if (!widths_.empty()) return OkStatus();
+  for (size_t i = 0; i < source_.columns.size(); ++i) {
+    if (IsPlainNumeric(source_.columns[i])) widths_[i] = {};
+  }
+  for (const bool of_history : {false, true}) {
+    if (widths_.empty() || (of_history && !options_.history)) break;
+    TUSK_ASSIGN(const std::optional<warehouse::Target> table, FindOwn(of_history));
+    if (!table) continue;
+    const std::vector<tables::Field>& fields = table->snapshot->metadata.fields;
+    for (auto& [index, width] : widths_) {
+      const auto field = std::ranges::find(fields, source_.columns[index].name, &tables::Field::name);
+      if (field != fields.end()) width.IncludeType(warehouse::TypeName(*field));
+    }
+  }
+  return OkStatus();
+}
+
+Status Replica::WidenNumerics(const std::function<std::vector<std::string_view>()>& rows) {
+  TUSK_TRY(ReadNumericWidths());
+  if (widths_.empty()) return OkStatus();
+  std::map<size_t, NumericWidth> needed = widths_;
+  for (const std::string_view row : rows()) {
+    const std::vector<std::string_view> fields = SplitCopyFields(row);
+    for (auto& [index, width] : needed) {
+      if (!width.IncludeValue(fields.at(index)))
+        return Misfit(source_, index, row, sql::FromStatus(sql::Refuse("22003", "a numeric column holds at most 1000 digits")));
+    }
+  }
+  if (needed == widths_) return OkStatus();
+  TUSK_TRY(Open(false).status());
+  if (options_.history) TUSK_TRY(Open(true).status());
+  widths_ = std::move(needed);
+  return Redefine(source_, true);
+}
+
 Result<warehouse::Target> Replica::Open(bool of_history) {
+  TUSK_TRY(ReadNumericWidths());
   TUSK_ASSIGN(std::optional<warehouse::Target> table, FindOwn(of_history));
   TUSK_ASSIGN(const std::vector<tables::Field> fields, workspace_.FieldsOf(StoredColumns(source_, of_history)));
   if (table && HaveSameFields(table->snapshot->metadata.fields, fields)) return std::move(*table);
@@ -163,9 +207,11 @@ Status Replica::Alter(const SourceTable& source, const InitialValues& initial) {
 }
 
 Status Replica::Redefine(const SourceTable& source, bool keeps_rows, const InitialValues& initial) {
+  TUSK_TRY(ReadNumericWidths());
   TUSK_TRY(RedefineTable(source, false, keeps_rows, initial));
   if (options_.history) TUSK_TRY(RedefineTable(source, true, true, initial));
   source_ = source;
+  widths_.clear();
   workspace_.DeleteReplacedFiles();
   return OkStatus();
 }
@@ -181,6 +227,7 @@ Status Replica::CheckHasNoArchivedRows() {
 
 Status Replica::Append(std::string_view lines) {
   if (lines.empty()) return OkStatus();
+  TUSK_TRY(WidenNumerics([lines] { return text::Split(lines.substr(0, lines.size() - 1), '\n'); }));
   TUSK_ASSIGN(const warehouse::Target table, Open(false));
   const Status written = workspace_.WithTextRows(table, lines, [&](const std::string& select) -> Status {
     TUSK_ASSIGN(warehouse::Written files, warehouse::WriteRows(workspace_.context(), table, select, warehouse::kLoadOptions));
@@ -208,6 +255,7 @@ Status Replica::Apply(const NetChanges& changes) {
     }
     return Append(lines);
   }
+  TUSK_TRY(WidenNumerics([&changes] { return changes.AllRows(); }));
   TUSK_ASSIGN(const warehouse::Target table, Open(false));
   TUSK_ASSIGN(const StagedChanges staged, StagedChanges::Load(workspace_, table, changes, options_.history));
   TUSK_TRY(staged.ApplyTo(table, "true",

@@ -8,6 +8,7 @@
 #include <string>
 
 #include "ingest/databases/capture/net_changes.h"
+#include "ingest/databases/capture/numeric_width.h"
 #include "ingest/databases/capture/staged_changes.h"
 #include "ingest/databases/capture/subscription_options.h"
 #include "ingest/databases/capture/workspace.h"
@@ -35,7 +36,17 @@ class Replica {
   Status Truncate(int64_t time_us);
   void Discard();
 
+  // These are as in ChangeSink.
+  Result<bool> HasOnly(size_t column, Row values);
+  Result<std::optional<Tuples>> FindKeys(const std::vector<size_t>& columns, const Tuples& wanted);
+
  private:
+  bool IsPlainNumeric(const SourceColumn& column) const {
+    return column.type == "numeric" && !text_columns_.contains(column.name);
+  }
+  Status ReadNumericWidths();
+  // Rewrites the tables if one of these rows needs more digits than a column has.
+  Status WidenNumerics(const std::function<std::vector<std::string_view>()>& rows);
   std::vector<SourceColumn> StoredColumns(const SourceTable& source, bool of_history) const;
   TableName NameOf(bool of_history) const;
   Result<std::optional<warehouse::Target>> FindOwn(bool of_history);
@@ -50,6 +61,8 @@ class Replica {
   const SubscriptionOptions& options_;
   SourceTable source_;
   std::set<std::string> text_columns_;
+  // By the index of a plain numeric column of `source_`. Only the tables themselves store these.
+  std::map<size_t, NumericWidth> widths_;
   // The value of the property by which the replica knows its tables.
   const std::string mark_;
 };

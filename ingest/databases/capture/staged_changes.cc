@@ -24,12 +24,6 @@ std::string NullFields(size_t count) {
   return fields;
 }
 
-warehouse::Target WithFields(const warehouse::Target& table, std::vector<tables::Field> fields) {
-  auto shape = std::make_shared<tables::Snapshot>();
-  shape->metadata.fields = std::move(fields);
-  return {table.relation, std::move(shape)};
-}
-
 warehouse::Target ShapeOfStagedChanges(const warehouse::Target& table, const SourceTable& source) {
   std::vector<tables::Field> fields{{"entry", "long"},       {"lookup", "string"},   {"role", "string"},
                                     {"closed", "timestamp"}, {"began", "timestamp"}, {"ended", "timestamp"}};
@@ -72,14 +66,10 @@ Result<StagedChanges> StagedChanges::Load(Workspace& workspace, const warehouse:
   if (loaded.ok()) return staged;
   if (!IsErrorOfTable(loaded)) return loaded;
   std::string lines;
-  const auto append = [&](const std::string& row) {
+  for (const std::string_view row : changes.AllRows()) {
     staged.AppendRow(row, &lines);
     lines.resize(lines.rfind('\t'));
     lines += '\n';
-  };
-  for (const NetChanges::Version& version : changes.versions()) append(version.row);
-  for (const NetChanges::Entry& entry : changes.entries()) {
-    if (entry.row) append(*entry.row);
   }
   return ExplainMisfit(workspace, table, changes.table(), lines, loaded);
 }
@@ -242,15 +232,18 @@ Status ExplainMisfit(Workspace& workspace, const warehouse::Target& table, const
         TryToLoad(workspace, WithFields(table, {table.snapshot->metadata.fields[i]}), std::string(fields[i]) + "\n");
     if (loaded.ok()) continue;
     if (!IsErrorOfTable(loaded)) return loaded;
-    const sql::SqlError cause = sql::FromStatus(loaded);
-    const std::string& column = source.columns[i].name;
-    return sql::Refuse(cause.code,
-                       "column \"" + column + "\" cannot store its value in the row " +
-                           DescribeKey(source, KeyOfLine(source, lines)) + ": " + cause.message,
-                       "Add the column to the list of ALTER SUBSCRIPTION ... SET (text_columns = '" + source.name.Text() + "." +
-                           column + "'), or correct the value and run ALTER SUBSCRIPTION ... REFRESH PUBLICATION.");
+    return Misfit(source, i, lines, sql::FromStatus(loaded));
   }
   return error;
+}
+
+Status Misfit(const SourceTable& source, size_t index, std::string_view line, const sql::SqlError& cause) {
+  const std::string& column = source.columns[index].name;
+  return sql::Refuse(cause.code,
+                     "column \"" + column + "\" cannot store its value in the row " +
+                         DescribeKey(source, KeyOfLine(source, line)) + ": " + cause.message,
+                     "Add the column to the list of ALTER SUBSCRIPTION ... SET (text_columns = '" + source.name.Text() + "." +
+                         column + "'), or correct the value and run ALTER SUBSCRIPTION ... REFRESH PUBLICATION.");
 }
 
 }  // namespace tusk::databases::capture

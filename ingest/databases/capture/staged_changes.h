@@ -72,5 +72,6 @@ class StagedChanges {
 // remedy. Without such a value, it returns `error`.
 Status ExplainMisfit(Workspace& workspace, const warehouse::Target& table, const SourceTable& source, std::string_view lines,
                      const Status& error);
+Status Misfit(const SourceTable& source, size_t index, std::string_view line, const sql::SqlError& cause);
 
 }  // namespace tusk::databases::capture

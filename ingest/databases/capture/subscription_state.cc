@@ -47,6 +47,7 @@ boost::json::object JsonOfTable(const TableState& state) {
           {"error", state.error},
           {"archive_of", state.archive_of},
           {"identity", state.identity},
+          {"source_names", boost::json::array(state.source_names.begin(), state.source_names.end())},
           {"copied_rows", state.copied_rows}};
 }
 
@@ -63,6 +64,9 @@ TableState TableOfJson(const boost::json::value& json) {
     if (state.table.key.back() >= state.table.columns.size()) throw std::out_of_range("a key has an unknown column");
   }
   for (const boost::json::value& column : json.at("text_columns").as_array()) state.text_columns.emplace(column.as_string());
+  if (json.as_object().contains("source_names")) {
+    for (const boost::json::value& name : json.at("source_names").as_array()) state.source_names.emplace_back(name.as_string());
+  }
   return state;
 }
 

@@ -17,6 +17,9 @@
 
 namespace tusk::databases::capture {
 
+// No source has these revisions, so a table with one of them is copied as soon as it is listed.
+inline constexpr const char *kRevisionOfMissingTable = "missing", *kRevisionOfPostponedCopy = "postponed";
+
 struct TableState {
   // It has no columns until the table has been copied.
   SourceTable table{};
@@ -30,6 +33,10 @@ struct TableState {
   std::string archive_of{};
   // That of the source's table to which the ids of the columns belong. Earlier releases have not stored it.
   std::string identity{};
+  // After a rename that the copy has not followed, these are the names that its columns have at the source.
+  std::vector<std::string> source_names{};
+
+  bool is_postponed() const { return revision == kRevisionOfPostponedCopy; }
   bool operator==(const TableState&) const = default;
 };
 

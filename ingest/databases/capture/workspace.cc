@@ -56,6 +56,12 @@ Status RestrictNewTable(warehouse::Context& context, const TableName& name, cons
 
 }  // namespace
 
+warehouse::Target WithFields(const warehouse::Target& table, std::vector<tables::Field> fields) {
+  auto shape = std::make_shared<tables::Snapshot>();
+  shape->metadata.fields = std::move(fields);
+  return {table.relation, std::move(shape)};
+}
+
 bool IsErrorOfTable(const Status& status) {
   constexpr auto kClasses = std::to_array<std::string_view>({"0A", "22", "23", "42", "54"});
   const std::optional<sql::SqlError> error = sql::DecodeSqlError(status.message());

@@ -77,6 +77,9 @@ class Workspace {
   std::set<std::string> written_files_, temporary_tables_;
 };
 
+// Returns a shape for WithTextRows.
+warehouse::Target WithFields(const warehouse::Target& table, std::vector<tables::Field> fields);
+
 // Whether the error is about a table or its values, so that it would come again.
 bool IsErrorOfTable(const Status& status);
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <thread>
 #include <utility>
 
 #include "common/base/random.h"
@@ -13,6 +14,8 @@ namespace tusk::databases::capture {
 namespace {
 
 constexpr auto kPatiently = PostgresSession::Wait::kPatiently;
+constexpr std::chrono::milliseconds kPatienceWithWriters{2000}, kWriterPollInterval{20};
+constexpr int64_t kLargeTableBytes = 32 << 20;
 
 std::string FromItemOf(const PublishedTable& published) {
   return (published.is_partitioned ? "" : "ONLY ") +
@@ -107,6 +110,28 @@ Result<std::unique_ptr<SourceSnapshot>> TakePostgresSnapshot(const Address& addr
   auto snapshot = std::make_unique<PostgresSnapshot>();
   TUSK_TRY(snapshot->Take(address, publications, tables));
   return std::unique_ptr<SourceSnapshot>(std::move(snapshot));
+}
+
+Result<bool> HaveWritersEnded(PostgresSession& session, std::string* awaited) {
+  const auto deadline =
+      std::chrono::steady_clock::now() + (awaited->empty() ? kPatienceWithWriters : std::chrono::milliseconds());
+  while (true) {
+    const std::string among = awaited->empty() ? "" : FormatSql(" AND transactionid = ANY ({})", SqlString(*awaited));
+    TUSK_ASSIGN(const auto rows,
+                session.Query("SELECT array_agg(transactionid) FROM pg_locks WHERE locktype = 'transactionid'" + among));
+    *awaited = rows.at(0).at(0);
+    if (awaited->empty() || std::chrono::steady_clock::now() >= deadline) return awaited->empty();
+    std::this_thread::sleep_for(kWriterPollInterval);
+  }
+}
+
+Result<bool> IsLargePostgresTable(PostgresSession& session, const TableName& table) {
+  const std::string query = FormatSql(
+      "SELECT sum(pg_table_size(coalesce(relid, c.oid))) > {} FROM (SELECT c.oid FROM pg_class c JOIN pg_namespace n ON n.oid = "
+      "relnamespace WHERE nspname = {} AND relname = {} OFFSET 0) c LEFT JOIN pg_partition_tree(c.oid) ON true",
+      kLargeTableBytes, SqlString(table.schema), SqlString(table.name));
+  TUSK_ASSIGN(const auto rows, session.Query(query, kPatiently));
+  return rows.at(0).at(0) == "t";
 }
 
 }  // namespace tusk::databases::capture

@@ -121,6 +121,9 @@ class PostgresSource final : public ChangeSource {
     return TakePostgresSnapshot(address_, publications_, tables);
   }
 
+  Result<bool> CanTakeSnapshotAtOnce() override { return HaveWritersEnded(*session_, &awaited_writers_); }
+  Result<bool> IsLarge(const TableName& table) override { return IsLargePostgresTable(*session_, table); }
+
   Status Start(const std::string& position) override {
     TUSK_ASSIGN(position_, ParseLogPosition(position));
     TUSK_TRY(CheckSlot(position_.lsn).status());
@@ -265,6 +268,7 @@ class PostgresSource final : public ChangeSource {
   std::unique_ptr<PostgresSession> session_;
   std::unique_ptr<ReplicationStream> stream_;
   std::unique_ptr<LoggedTables> tables_;
+  std::string awaited_writers_;
   // An end of the log, and when it was measured.
   Lsn awaited_ = 0;
   std::chrono::steady_clock::time_point awaited_since_;

@@ -51,7 +51,7 @@ class CaptureCase(unittest.TestCase):
         def has_arrived():
             position, state = self.status("latest_end_lsn, state")
             return state == "running" and self.source.value(f"SELECT '{position}'::pg_lsn >= '{end}'")
-        self.assertTrue(poll(has_arrived, 120, interval=0.05), self.status("state, error"))
+        self.assertTrue(poll(has_arrived, 120, interval=0.1), self.status("state, error"))
 
     def assert_follows(self, *tables):
         self.catch_up()

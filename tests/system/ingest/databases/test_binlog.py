@@ -155,6 +155,39 @@ class Binlog(BinlogCase):
             self.write(step)
             self.assert_same("child", "grandchild", "tree")
 
+    def test_cascades_by_exact_keys_copy_nothing(self):
+        self.write("""CREATE TABLE p (id int PRIMARY KEY, code binary(2) UNIQUE, name varchar(9) UNIQUE);
+            CREATE TABLE c (id int PRIMARY KEY, p int, up int, FOREIGN KEY (p) REFERENCES p (id) ON DELETE CASCADE ON UPDATE CASCADE,
+              FOREIGN KEY (up) REFERENCES c (id) ON DELETE CASCADE);
+            CREATE TABLE g (id varchar(9) PRIMARY KEY, c int, FOREIGN KEY (c) REFERENCES c (id) ON DELETE SET NULL);
+            CREATE TABLE coded (code binary(2) PRIMARY KEY, FOREIGN KEY (code) REFERENCES p (code) ON DELETE CASCADE ON UPDATE CASCADE);
+            CREATE TABLE named (id int PRIMARY KEY, name varchar(9), FOREIGN KEY (name) REFERENCES p (name) ON DELETE CASCADE)""")
+        self.subscribe(options=", history")
+        for step in ("""INSERT INTO p VALUES (1, 'a', 'a'), (2, 'b', 'b'), (3, 'c', 'c'); INSERT INTO c VALUES (1, 1, NULL), (2, 2, 1), (3, 2, NULL), (4, 3, NULL);
+                     INSERT INTO g VALUES ('x', 2), ('y', 3); INSERT INTO coded SELECT code FROM p; INSERT INTO named VALUES (1, 'A'), (2, 'B')""",
+                     r"BEGIN; INSERT INTO g VALUES ('\\t', 1); UPDATE p SET id = id + 10, code = concat(name, 'z'); DELETE FROM p WHERE id = 11; COMMIT",
+                     "SET foreign_key_checks = 0; DELETE FROM p WHERE id = 13"):
+            self.write(step)
+            self.assert_same("c", "g", "named")
+            self.assertEqual(self.rows("SELECT upper(encode(code, 'hex')) FROM coded ORDER BY 1"), self.write("SELECT hex(code) FROM coded ORDER BY 1"))
+        self.assert_never_copied("c", "g", "coded")
+
+    def test_everyday_alterations_copy_nothing_and_keep_all_versions(self):
+        self.write("CREATE TABLE t (id int PRIMARY KEY, n int, m enum('a', 'b'), old text)")
+        self.subscribe(options=", history")
+        self.disable()
+        self.write("INSERT INTO t VALUES (1, 0, 'b', 'x')")
+        changes = ["ADD z int unsigned NOT NULL FIRST", "ADD COLUMN s varchar(9) DEFAULT 'it''s' AFTER id, ADD d decimal(5,2) NOT NULL DEFAULT -1.5", "DROP old, ADD old json",
+                   "RENAME COLUMN s TO z, RENAME COLUMN z TO s", "ALTER n SET DEFAULT 5", "MODIFY m enum('c', 'a', 'b') NOT NULL", "ADD yes bool DEFAULT true, ADD INDEX (yes)"]
+        self.write("".join(f"ALTER TABLE t {change}; UPDATE t SET n = n + 1;" for change in changes))
+        self.alter("ENABLE")
+        self.assert_same("t")
+        self.assert_never_copied("t")
+        self.assertEqual(self.rows("SELECT n FROM t_history ORDER BY valid_from"), [str(n) for n in range(len(changes) + 1)])
+        for change in "MODIFY m enum('B')", "ADD e enum('x') DEFAULT 'X'", "ADD r int DEFAULT 1.5", "ADD b varchar(9) DEFAULT 'a' 'b'", "ADD twice int AS (2 * n)":
+            self.write(f"ALTER TABLE t {change}")
+            self.assert_same("t")
+
     def test_steady_cascades_never_show_orphans(self):
         for pair in "ab":
             self.write(f"""CREATE TABLE {pair} (id int PRIMARY KEY);

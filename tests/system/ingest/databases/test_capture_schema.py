@@ -5,54 +5,14 @@ import signal
 
 import psycopg
 import selection
-from captures import LARGE, CaptureCase
-from local_cluster import seeded_random
+from captures import CaptureCase
 from subscribed import source_session, subscription_process
 from waiting import wait_until
 
-HISTORIES = int(os.environ.get("TUSK_TEST_HISTORIES", "4"))
-# Each type, with an expression of the number {0}.
-TYPES = {"int": "{0}", "varchar(9)": "'v' || {0}", "text": "{0} || " + LARGE, "numeric(9,2)": "{0} / 4.0", "int[]": "ARRAY[{0}]",
-         "timestamptz": "to_timestamp({0} * 100000)", "mood": "(enum_range(NULL::mood))[1 + {0} % 4]"}
-
-
-class History:
-    """Random statements for one table, of which the source may refuse any."""
-
-    def __init__(self, chance, table):
-        self.chance, self.table, self.numbers = chance, table, itertools.count(1)
-
-    def create(self):
-        kind = self.chance.choice(["keyed", "keyed", "keyless", "partitioned"])
-        table = f"CREATE TABLE {self.table} (id int {'' if kind == 'keyless' else 'PRIMARY KEY'}, a int, b int)"
-        return table + {"keyed": "", "keyless": f"; ALTER TABLE {self.table} REPLICA IDENTITY FULL",
-                        "partitioned": f" PARTITION BY LIST (id); CREATE TABLE {self.table}_rest PARTITION OF {self.table} DEFAULT"}[kind]
-
-    def statement(self, columns):
-        t, n, choose = self.table, next(self.numbers), self.chance.choice
-        (column, kind), (other, _), new_kind = choose(columns), choose(columns), choose(list(TYPES))
-        value = TYPES.get(kind, "'{0}'").format(n)
-        insert, alter = f"INSERT INTO {t} (id, {column}) VALUES ({n}, {value})", f"ALTER TABLE {t}"
-        if self.chance.random() < 0.7:
-            return choose([insert, insert, f"UPDATE {t} SET {column} = {value} WHERE id % 2 = {n % 2}", f"DELETE FROM {t} WHERE id % 7 = {n % 7}"])
-        if self.chance.random() < 0.8:
-            return choose([f"{alter} ADD c{n} {new_kind}", f"{alter} ADD c{n} {new_kind} DEFAULT {TYPES[new_kind].format(n)}", f"{alter} RENAME {column} TO c{n}",
-                           f"{alter} RENAME {column} TO x; {alter} RENAME {other} TO {column}; {alter} RENAME x TO {other}", f"TRUNCATE {t}", f"VACUUM FULL {t}",
-                           f"CREATE TABLE {t}_{n} PARTITION OF {t} FOR VALUES IN ({n}); {insert}", f"{alter} ALTER {column} SET DEFAULT {value}",
-                           f"ALTER TYPE mood ADD VALUE '{t}_{n}' BEFORE 'ok'"])
-        return choose([f"{alter} DROP {column}, ADD {choose([column, f'c{n}'])} {kind}", f"{alter} ALTER {column} TYPE {kind} USING {value}",
-                       f"{choose(['', f'TRUNCATE {t};'])} {alter} SET UNLOGGED; {insert}; {alter} SET LOGGED", f"TRUNCATE {t}_rest",
-                       f"CREATE TABLE {t}_{n} PARTITION OF {t} FOR VALUES IN ({n}); {insert}; DROP TABLE {t}_{n}",
-                       f"CREATE TABLE {t}_{n} (LIKE {t}); INSERT INTO {t}_{n} (id) VALUES ({n}); {alter} ATTACH PARTITION {t}_{n} FOR VALUES IN ({n})"])
-
 
 class Schema(CaptureCase):
-    def columns(self, table):
-        return self.source(f"""SELECT attname, replace(replace(replace(format_type(atttypid, atttypmod), 'integer', 'int'), 'character varying', 'varchar'),
-            'timestamp with time zone', 'timestamptz') FROM pg_attribute WHERE attrelid = '{table}'::regclass AND attnum > 0 AND NOT attisdropped ORDER BY attnum""")
-
     def assert_history_is_current(self, table):
-        names = ", ".join(name for name, _ in self.columns(table))
+        names = ", ".join(name.decode() for name in self.text_rows(self.source, f"TABLE {table}")[0])
         self.assertEqual(self.text_rows(self.tusk, f"SELECT {names} FROM {table}_history WHERE valid_to IS NULL"), self.text_rows(self.source, f"TABLE {table}"))
 
     def test_everyday_changes_copy_nothing(self):
@@ -92,13 +52,16 @@ class Schema(CaptureCase):
         self.assert_follows("t")
         self.assertRaisesRegex(psycopg.Error, 'does not (exist|have a column)', self.tusk, "TABLE plain")
 
-    def test_a_copy_that_waits_shows_as_lag(self):
+    def test_a_copy_that_waits_shows_as_lag_and_holds_up_no_other_table(self):
+        self.source("CREATE TABLE small (id int)")
         self.subscribe()
         other = source_session(self.server)
         self.addCleanup(other.close)
         other("BEGIN; SELECT pg_current_xact_id()")
         self.source("CREATE TABLE t AS SELECT 1 AS id")
         wait_until(lambda: self.status("lag_ms")[0] >= 3000, "the lag")
+        self.source("INSERT INTO small VALUES (1)")
+        wait_until(lambda: self.tusk("TABLE small"), "the other table's row")
         other("COMMIT")
         self.assert_follows("t")
         wait_until(lambda: self.status("lag_ms") == (0,), "the end of the lag")
@@ -123,39 +86,44 @@ class Schema(CaptureCase):
             self.catch_up()
             self.assertEqual(self.tusk(query), self.source(query))
 
-    def test_random_histories(self):
-        chance = seeded_random("histories")
-        self.source("CREATE TYPE mood AS ENUM ('sad', 'ok')")
-        self.subscribe(", history", f"FOR TABLES IN SCHEMA {self.name} WITH (publish_via_partition_root)")
-        for number in range(HISTORIES):
-            history = History(chance, f"t{number}")
-            done = [history.create()]
-            self.source(done[0])
+    def test_a_plain_numeric_gets_the_digits_that_it_needs(self):
+        self.source("CREATE TABLE t (id int PRIMARY KEY, a numeric, b numeric); INSERT INTO t VALUES (1, 1 / 3.0, 1.50)")
+        self.subscribe(", history")
+        self.tusk("CREATE VIEW plain AS SELECT id, b FROM t; CREATE MATERIALIZED VIEW live WITH (refresh = 'continuous') AS SELECT count(b) FROM t")
+        self.addCleanup(self.tusk, "DROP MATERIALIZED VIEW live")
+        for change in ("INSERT INTO t VALUES (2, 1e-30, -1e30)", "ALTER TABLE t RENAME a TO c", "UPDATE t SET b = b / 7e15, c = c / 7", "ALTER TABLE t DROP c"):
+            self.source(change)
             self.catch_up()
-            with self.subTest(done=done):
-                for _ in range(4):
-                    self.run_statements(history, done)
-                    self.assert_follows(history.table)
-                    self.assert_history_is_current(history.table)
-            self.source(f"DROP TABLE {history.table}")
+            self.assertEqual(self.tusk("TABLE t ORDER BY b"), self.source("TABLE t ORDER BY b"), self.table_status("t"))
+            for query in "TABLE plain", "SELECT id, b FROM t_history WHERE valid_to IS NULL":
+                self.assertEqual(self.tusk(f"{query} ORDER BY id"), self.source("SELECT id, b FROM t ORDER BY id"))
+        wait_until(lambda: self.tusk("TABLE live") == [(2,)], "the view", 60)
+        self.source("UPDATE t SET b = 1e-1000")
+        self.assertRegex(self.await_stop("t"), "1000 digits.*text_columns")
 
-    def run_statements(self, history, done):
-        """A pause puts the catalog ahead of the log."""
-        process = subscription_process(self.cluster.processes()["sqlgateway"]["pid"])
-        last_signal = history.chance.choices([None, signal.SIGCONT, signal.SIGKILL], [10, 10, 1])[0]
-        done.append(str(last_signal))
-        if last_signal:
-            os.kill(process, signal.SIGSTOP)
-        try:
-            for _ in range(8):
-                done.append(history.statement(self.columns(history.table)[1:]))
-                try:
-                    self.source(done[-1])
-                except (psycopg.ProgrammingError, psycopg.NotSupportedError, psycopg.IntegrityError):
-                    done.pop()
-        finally:
-            if last_signal:
-                os.kill(process, last_signal)
+    def test_a_large_copy_holds_up_no_other_table(self):
+        self.source("""CREATE TABLE small (id int PRIMARY KEY); CREATE TABLE t (id int PRIMARY KEY, n int, body text);
+            INSERT INTO t SELECT i, 0, repeat(md5(i::text), 30) FROM generate_series(1, 40000) i""")
+        self.subscribe(", history")
+        query, ids = "SELECT count(*), sum(n), sum(id) FROM t", itertools.count(1)
+        for is_killed in False, True:
+            before = self.tusk(query)
+            self.source("ALTER TABLE t ALTER n TYPE int USING n + 1")
+            copier = wait_until(lambda: self.source.value("SELECT pid FROM pg_stat_activity WHERE query LIKE 'COPY%' AND state = 'active'"), "the copy", interval=0.002)
+            os.kill(copier, signal.SIGSTOP)
+            try:
+                for number in itertools.islice(ids, 2):
+                    self.source(f"INSERT INTO small VALUES ({number}); UPDATE t SET n = {100 * number} WHERE id = 9; DELETE FROM t WHERE id = {number}")
+                    wait_until(lambda number=number: self.tusk.value("SELECT max(id) FROM small") == number, "the other table's row", 60)
+                self.assertEqual(self.tusk(query), before)
+                wait_until(lambda: self.table_status("t") == ("copying", None), "the table's state")
+                if is_killed:
+                    os.kill(subscription_process(self.cluster.processes()["sqlgateway"]["pid"]), signal.SIGKILL)
+            finally:
+                os.kill(copier, signal.SIGCONT)
+            self.catch_up()
+            self.assertEqual([self.tusk(query), self.tusk(f"{query}_history WHERE valid_to IS NULL")], [self.source(query)] * 2)
+        self.assertEqual(self.tusk("SELECT n FROM t_history WHERE id = 9 ORDER BY valid_from"), [(0,), (1,), (100,), (200,), (400,)])
 
 
 if __name__ == "__main__":

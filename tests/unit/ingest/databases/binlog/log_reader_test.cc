@@ -67,8 +67,8 @@ TEST_P(RecordedBinlog, FollowsCascadesCompressionXaAndStatements) {
   ASSERT_EQ(Read(First()), OkStatus());
   const auto changes = Changes();
   EXPECT_THAT(std::vector(changes.begin() + 3, changes.end()),
-              ElementsAre("insert parent 1|a; update parent 1|NULL to 1|b", "copy child; update parent 1|NULL to 2|b",
-                          "copy child; delete parent 2|NULL", "insert parent 3|" + std::string(300, 'z'), "truncate child",
+              ElementsAre("insert parent 1|a; update parent 1|NULL to 1|b", "update parent 1|b to 2|b; copy child",
+                          "delete parent 2|b; copy child", "insert parent 3|" + std::string(300, 'z'), "truncate child",
                           "insert child 2|3", "insert child 3|3", "copy child",
                           "copy child; copy numbers; copy parent; copy strings; copy times"));
   EXPECT_THAT(changes_.ListTables()->at(1).warning, HasSubstr("a write was logged as a statement"));
