@@ -2,7 +2,7 @@ tusk_library(sqlgateway_view_discovery SOURCES view_discovery.cc view_status.cc 
 if(TUSK_HAS_SQL)
   # What a SQL session needs to define a continuous view.
   tusk_library(sqlgateway_view_plan
-    SOURCES aggregate_plan.cc join_keys.cc query_shape.cc rank_plan.cc row_lookup.cc view_options.cc view_plan.cc view_queries.cc
+    SOURCES aggregate_plan.cc join_keys.cc query_shape.cc rank_plan.cc view_options.cc view_plan.cc view_queries.cc
       view_state.cc
     DEPS tusk::common_base tusk::common_json tusk::sqlgateway_analyzer tusk::sqlgateway_dialect tusk::sqlgateway_view_discovery
       tusk::sqlgateway_warehouse)

@@ -7,8 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "sqlgateway/views/row_lookup.h"
+#include "sqlgateway/execution/warehouse/row_lookup.h"
 #include "sqlgateway/views/view_input.h"
+#include "sqlgateway/views/view_queries.h"
 
 namespace tusk::sql::views {
 

@@ -1,7 +1,5 @@
 #include "sqlgateway/views/view_queries.h"
 
-#include <atomic>
-#include <cstdlib>
 #include <utility>
 
 #include "common/base/try.h"
@@ -29,12 +27,7 @@ Status WithoutPosition(const Status& status) {
 }  // namespace
 
 ViewQueries::ViewQueries(warehouse::Context& context)
-    : context_(context), stored_(warehouse::MakeAnalyzerCatalog(context.names)) {}
-
-ViewQueries::~ViewQueries() {
-  // If this fails, the engine is of no further use.
-  for (const std::string& table : temporary_tables_) (void)context_.engine.Execute("DROP TABLE IF EXISTS " + table).ok();
-}
+    : TemporaryTables(context), stored_(warehouse::MakeAnalyzerCatalog(context.names)) {}
 
 // As with ordinary views, a query that was accepted with loose types needs them again.
 Result<Relation> ViewQueries::Analyze(const std::string& text) {
@@ -63,7 +56,7 @@ Result<Relation> ViewQueries::Materialize(Relation relation) {
 
 Result<std::vector<engine::Cell>> ViewQueries::FirstRow(const std::string& text) {
   TUSK_ASSIGN(const Relation relation, Analyze(text));
-  TUSK_ASSIGN(auto rows, warehouse::ReadAllRows(context_, "SELECT * FROM " + relation.sql));
+  TUSK_ASSIGN(auto rows, warehouse::ReadAllRows(context(), "SELECT * FROM " + relation.sql));
   if (rows.empty()) return Internal("a query of a continuous view has returned no row");
   return std::move(rows.front());
 }
@@ -80,26 +73,6 @@ Result<dialect::Query> ViewQueries::QueryForTable(Relation relation) {
 Result<std::string> ViewQueries::StoredForm(Relation relation, const warehouse::Target& table) {
   TUSK_ASSIGN(const dialect::Query query, QueryForTable(std::move(relation)));
   return warehouse::FittedRows(table, query.sql);
-}
-
-Result<std::string> ViewQueries::Keep(const std::string& select) {
-  static std::atomic<uint64_t> number = 0;
-  const std::string table = "temp.main.tusk_view_rows_" + std::to_string(++number);
-  TUSK_TRY(context_.engine.Execute("CREATE TEMP TABLE " + table + " AS " + select));
-  temporary_tables_.push_back(table);
-  return table;
-}
-
-Result<uint64_t> ViewQueries::CountRows(const std::string& from) {
-  TUSK_ASSIGN(const std::vector<uint64_t> counts, Numbers("count(*)", from));
-  return counts.front();
-}
-
-Result<std::vector<uint64_t>> ViewQueries::Numbers(const std::string& aggregates, const std::string& from) {
-  TUSK_ASSIGN(const auto rows, warehouse::ReadAllRows(context_, "SELECT " + aggregates + " FROM " + from));
-  std::vector<uint64_t> numbers;
-  for (const engine::Cell& cell : rows.at(0)) numbers.push_back(std::strtoull(cell.value_or("0").c_str(), nullptr, 10));
-  return numbers;
 }
 
 Result<Relation> ViewQueries::FindRelation(const dialect::Name& name) {

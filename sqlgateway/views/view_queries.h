@@ -10,20 +10,25 @@
 #include <string>
 #include <vector>
 
+#include "sqlgateway/execution/warehouse/row_lookup.h"
 #include "sqlgateway/execution/warehouse/write_rows.h"
 #include "sqlgateway/language/analyzer/analyzer.h"
 
 namespace tusk::sql::views {
 
 using analyzer::Relation;
+using warehouse::IndexPolicy;
+using warehouse::LookupKey;
+using warehouse::LookupKeyOf;
+using warehouse::Probes;
+using warehouse::ProbesOf;
+using warehouse::RowLookup;
 
-class ViewQueries final : private analyzer::Catalog {
+class ViewQueries final : public warehouse::TemporaryTables, private analyzer::Catalog {
  public:
   explicit ViewQueries(warehouse::Context& context);
-  ~ViewQueries() override;
   ViewQueries(const ViewQueries&) = delete;
 
-  warehouse::Context& context() { return context_; }
   // Returns the catalog in which the view's inputs are found.
   analyzer::Catalog& stored() { return *stored_; }
 
@@ -41,12 +46,6 @@ class ViewQueries final : private analyzer::Catalog {
   // Returns a query of the engine with those rows in the stored types of the table.
   Result<std::string> StoredForm(Relation relation, const warehouse::Target& table);
 
-  // These take texts of the engine. Keep returns the name of a temporary table.
-  Result<std::string> Keep(const std::string& select);
-  Result<uint64_t> CountRows(const std::string& from);
-  // Returns aggregates that are not negative. NULL counts as 0.
-  Result<std::vector<uint64_t>> Numbers(const std::string& aggregates, const std::string& from);
-
  private:
   Result<Relation> FindRelation(const dialect::Name& name) override;
   Result<Relation> FindTarget(const dialect::Name& name) override;
@@ -54,10 +53,8 @@ class ViewQueries final : private analyzer::Catalog {
   Result<std::shared_ptr<const types::UserType>> FindType(const dialect::Name& name) override;
   Result<std::vector<analyzer::SqlFunction>> FindFunctions(const dialect::Name& name) override;
 
-  warehouse::Context& context_;
   const std::unique_ptr<analyzer::Catalog> stored_;
   std::map<std::string, Relation> bound_;
-  std::vector<std::string> temporary_tables_;
 };
 
 // Returns a FROM item of the engine that has the rows of `stored`, another such item, in the types that users see.

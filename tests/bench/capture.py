@@ -111,6 +111,9 @@ def lag(seconds: int = 30) -> None:
     with subscribers(accounts(100)) as (source, both):
         for subscriber in both:
             subscriber.subscribe()
+            # The first changes build Tusk's indexes.
+            pgbench(source, "-n", "-R", "200", "-T", "25").wait()
+            subscriber.catch_up()
             # The servers do not sync, and the kernel would write their new tables during the measurement.
             os.sync()
             before = subscriber.source.value("SELECT count(*) FROM pgbench_history")
@@ -132,22 +135,25 @@ def lag(seconds: int = 30) -> None:
 
 def transaction(change: str, rows_before: int) -> None:
     """Most of the elapsed time is PostgreSQL's, which decodes the transaction."""
-    with subscribers(lambda server, _: server.query("CREATE TABLE t (id int PRIMARY KEY, n int, s text)")) as (source, (tusk, _)):
+    with subscribers(lambda server, _: server.query("CREATE TABLE t (id int PRIMARY KEY, n int, s text)")) as (source, both):
         source.query(INSERT_ROWS.format(rows_before))
-        tusk.subscribe()
-        tusk.disable()
-        tusk.source(change)
-        print(f"{change.split()[0]} of 5 M rows, tusk: {tusk.apply_backlog()}, {tusk.peak_megabytes():.0f} MB", flush=True)
-        assert tusk.session("SELECT count(*), sum(n) FROM t") == tusk.source("SELECT count(*), sum(n) FROM t")
+        for subscriber in both:
+            subscriber.subscribe()
+            subscriber.disable()
+        both[0].source(change)
+        for subscriber in both:
+            os.sync()
+            print(f"{change.split()[0]} of 5 M rows, {subscriber.name}: {subscriber.apply_backlog()}, {subscriber.peak_megabytes():.0f} MB", flush=True)
+            assert subscriber.session("SELECT count(*), sum(n) FROM t") == subscriber.source("SELECT count(*), sum(n) FROM t")
 
 
 def commit(rows: int, rounds: int = 20) -> None:
     """The first rounds build the indexes, and do not count."""
-    with subscribers(lambda server, _: server.query("CREATE TABLE t (id uuid PRIMARY KEY, n int, s text)")) as (_, (tusk, _)):
-        tusk.source(f"INSERT INTO t SELECT md5(i::text)::uuid, 0, md5(i || 's') FROM generate_series(1, {rows}) i")
+    with subscribers(lambda server, _: server.query("CREATE TABLE t (id uuid, n int, s text)")) as (_, (tusk, _)):
+        tusk.source(f"INSERT INTO t SELECT md5(i::text)::uuid, 0, md5(i || 's') FROM generate_series(1, {rows}) i; ALTER TABLE t ADD PRIMARY KEY (id)")
         tusk.subscribe()
         process, used = tusk.applier() or 0, []
-        for number in range(rounds + 4):
+        for number in range(rounds + 30):
             tusk.source(f"UPDATE t SET n = 1 WHERE id IN (SELECT md5((i * {rows // 20} - {number})::text)::uuid FROM generate_series(1, 20) i)")
             tusk.catch_up()
             used.append((int(Path(f"/proc/{process}/io").read_text().split()[1]), tree_seconds(process)))

@@ -93,6 +93,7 @@ tusk_fuzz(sql_json SOURCES sql_json_fuzz.cc RUNS 20000 DEPS tusk::common_json tu
 tusk_fuzz(sql_patterns SOURCES sql_patterns_fuzz.cc RUNS 10000 DEPS tusk::sqlgateway_strings)
 tusk_fuzz(sql_span SOURCES sql_span_fuzz.cc RUNS 20000 DEPS tusk::common_text)
 tusk_fuzz(saved_files SOURCES saved_files_fuzz.cc RUNS 20000 DEPS tusk::common_base tusk::common_text)
+tusk_fuzz(mysql_statement SOURCES mysql_statement_fuzz.cc RUNS 10000 DEPS tusk::ingest_databases_binlog_decoder)
 tusk_fuzz(binlog SOURCES binlog_fuzz.cc RUNS 10000 DEPS tusk::ingest_databases_binlog_decoder)
 target_compile_definitions(binlog_fuzz PRIVATE TUSK_RECORDED_BINLOGS="${PROJECT_SOURCE_DIR}/tests/unit/ingest/databases/binlog")
 tusk_fuzz(load SOURCES load_fuzz.cc RUNS 20000 DEPS tusk::common_json tusk::ingest_load)

@@ -67,7 +67,6 @@ PUBLIC_PATHS = (
     "sqlgateway/values/times/zone_database.h",
     "sqlgateway/values/types/type.h",
     "sqlgateway/values/types/uuid_text.h",
-    "sqlgateway/views/row_lookup.h",
     "sqlgateway/views/view_discovery.h",
     "sqlgateway/views/view_status.h",
     "sqlgateway/execution/warehouse/",

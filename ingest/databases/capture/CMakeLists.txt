@@ -9,7 +9,7 @@ tusk_library(ingest_databases_changes SOURCES change_files.cc change_spool.cc ne
   DEPS tusk::common_json tusk::dfs_client tusk::ingest_databases_address tusk::ingest_databases_change_source tusk::sqlgateway_protocol tusk::sqlgateway_rowlog)
 tusk_library(ingest_databases_replicas
   SOURCES column_changes.cc enum_types.cc history.cc key_indexes.cc maintenance.cc replica.cc replica_searches.cc staged_changes.cc view_columns.cc workspace.cc
-  DEPS tusk::ingest_databases_changes tusk::sqlgateway_view_plan tusk::sqlgateway_warehouse)
+  DEPS tusk::ingest_databases_changes tusk::sqlgateway_warehouse)
 tusk_library(ingest_databases_follower SOURCES background_copy.cc batch.cc batch_copies.cc follower.cc follower_copies.cc
   DEPS tusk::ingest_databases_replicas tusk::sqlgateway_subscription_status)
 tusk_library(ingest_databases_postgres_source

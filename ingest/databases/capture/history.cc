@@ -1,19 +1,17 @@
 #include "ingest/databases/capture/history.h"
 
 #include "common/base/try.h"
+#include "common/text/delimited.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/changed_rows.h"
 #include "sqlgateway/execution/warehouse/data_files.h"
+#include "sqlgateway/execution/warehouse/deletion_vectors.h"
 
 namespace tusk::databases::capture {
 namespace {
 
 constexpr size_t kHistoryTimeColumns = 2;
-
-std::string OpenVersions(Workspace& workspace, const warehouse::Target& history) {
-  return "(SELECT * FROM " + warehouse::StoredRows(workspace.context(), history, history.snapshot->files) +
-         " WHERE valid_to IS NULL)";
-}
+constexpr size_t kMaxVersionsAtOnce = 256;
 
 // The query returns the columns of warehouse::ChangedRows, by position.
 Status StoreVersions(Workspace& workspace, const warehouse::Target& history, const std::string& select) {
@@ -46,6 +44,70 @@ Status StoreChangedVersions(Workspace& workspace, const warehouse::Target& histo
                            ", s.began, s.ended" + from + "s.role <> 'd'");
 }
 
+// Rows are compared by a digest, because joining wide rows themselves needs much memory. Equal rows are numbered.
+std::string RowDigests(const tables::Metadata& metadata, const std::string& from) {
+  std::string texts;
+  for (const tables::Field& field : metadata.fields) {
+    const SqlArgument name = SqlName(field.name);
+    texts += FormatSql("strlen(CAST({} AS VARCHAR)), ':', CAST({} AS VARCHAR), ", name, name);
+  }
+  return FormatSql(
+      "(SELECT *, row_number() OVER (PARTITION BY digest) AS number FROM (SELECT tusk_file, file_row_number, "
+      "unhex(sha256(concat({}''))) AS digest FROM {}))",
+      RawSql(texts), RawSql(from));
+}
+
+// Returns the table's files that have rows among `places`. A file has a bounded size, so many rows are taken one file at a time.
+Result<std::vector<std::vector<tables::DataFile>>> FileGroups(Workspace& workspace, const warehouse::Target& table,
+                                                              const std::string& places) {
+  TUSK_ASSIGN(const auto counts,
+              warehouse::ReadAllRows(workspace.context(), "SELECT tusk_file, count(*) FROM " + places + " GROUP BY 1"));
+  std::map<std::string, size_t> rows_by_url;
+  for (const auto& row : counts) rows_by_url[row.at(0).value_or("")] = std::stoull(row.at(1).value_or("0"));
+  std::vector<std::vector<tables::DataFile>> groups;
+  size_t rows_of_group = 0;
+  for (const tables::DataFile& file : table.snapshot->files) {
+    const size_t rows = rows_by_url[warehouse::UrlOfFile(table, file)];
+    if (rows == 0) continue;
+    if (groups.empty() || rows_of_group + rows > kMaxVersionsAtOnce) {
+      groups.emplace_back();
+      rows_of_group = 0;
+    }
+    groups.back().push_back(file);
+    rows_of_group += rows;
+  }
+  return groups;
+}
+
+// `list` selects the columns for StoreVersions from those rows of `table` that are among `places`.
+Status StoreVersionsOf(Workspace& workspace, const warehouse::Target& history, const warehouse::Target& table,
+                       const std::string& places, const std::string& list) {
+  TUSK_ASSIGN(const auto groups, FileGroups(workspace, table, places));
+  for (const std::vector<tables::DataFile>& files : groups) {
+    std::vector<std::string> urls;
+    urls.reserve(files.size());
+    for (const tables::DataFile& file : files) urls.push_back(SqlString(warehouse::UrlOfFile(table, file)).sql());
+    TUSK_ASSIGN(const warehouse::Target now, workspace.Reload(history));
+    TUSK_TRY(StoreVersions(
+        workspace, now,
+        FormatSql("SELECT {} FROM {} SEMI JOIN (FROM {} WHERE tusk_file IN ({})) USING (tusk_file, file_row_number)",
+                  RawSql(list), RawSql(warehouse::StoredRows(workspace.context(), table, files)), RawSql(places),
+                  RawSql(text::Join(urls)))));
+  }
+  return OkStatus();
+}
+
+Status BeginHistory(warehouse::Context& context, const warehouse::Target& history, const warehouse::Target& table,
+                    const std::string& list) {
+  for (const tables::DataFile& file : table.snapshot->files) {
+    TUSK_ASSIGN(
+        warehouse::Written written,
+        warehouse::WriteDataFiles(context, history, "SELECT " + list + " FROM " + warehouse::StoredRows(context, table, {file})));
+    warehouse::AddChange(context, history, std::move(written), {}, kSubscriptionOperation);
+  }
+  return OkStatus();
+}
+
 }  // namespace
 
 TableName HistoryNameOf(const TableName& table) { return {table.schema, table.name + "_history"}; }
@@ -62,32 +124,22 @@ Status ApplyToHistory(Workspace& workspace, const warehouse::Target& history, co
 }
 
 Status AlignHistory(Workspace& workspace, const warehouse::Target& history, const warehouse::Target& table, int64_t time_us) {
-  const std::string time = "CAST('" + TimestampText(time_us) + "' AS TIMESTAMPTZ)",
-                    columns = warehouse::ColumnList(table.snapshot->metadata),
-                    rows = warehouse::StoredRows(workspace.context(), table, table.snapshot->files);
-  if (history.snapshot->files.empty()) {
-    TUSK_ASSIGN(warehouse::Written written,
-                warehouse::WriteDataFiles(
-                    workspace.context(), history,
-                    "SELECT " + columns + ", " + time + " AS valid_from, CAST(NULL AS TIMESTAMPTZ) AS valid_to FROM " + rows));
-    warehouse::AddChange(workspace.context(), history, std::move(written), {}, kSubscriptionOperation);
-    return OkStatus();
-  }
-  std::string values, identities, same_row = "o.\"tusk copy\" = n.\"tusk copy\"";
-  for (const tables::Field& field : table.snapshot->metadata.fields) {
-    const SqlArgument name = SqlName(field.name);
-    values += FormatSql(", CASE WHEN o.tusk_file IS NULL THEN n.{} ELSE o.{} END", name, name);
-    identities += (identities.empty() ? "" : ", ") + IdentityOf(field, name.sql());
-    same_row += " AND " + IdentityOf(field, FormatSql("o.{}", name)) + " IS NOT DISTINCT FROM " +
-                IdentityOf(field, FormatSql("n.{}", name));
-  }
-  const std::string numbered = "(SELECT *, row_number() OVER (PARTITION BY " + identities + ") AS \"tusk copy\" FROM ";
-  return StoreVersions(workspace, history,
-                       "SELECT o.tusk_file, o.file_row_number, CASE WHEN o.tusk_file IS NULL THEN 'i' WHEN o.valid_from < " +
-                           time + " THEN 'u' ELSE 'd' END" + values + ", coalesce(o.valid_from, " + time +
-                           "), CASE WHEN o.tusk_file IS NOT NULL THEN " + time + " END FROM " + numbered +
-                           OpenVersions(workspace, history) + ") AS o FULL JOIN " + numbered + rows + ") AS n ON " + same_row +
-                           " WHERE o.tusk_file IS NULL OR n.tusk_file IS NULL");
+  warehouse::Context& context = workspace.context();
+  const tables::Metadata& metadata = table.snapshot->metadata;
+  const std::string time = "CAST('" + TimestampText(time_us) + "' AS TIMESTAMPTZ)", columns = warehouse::ColumnList(metadata);
+  const std::string begun = columns + ", " + time + " AS valid_from, CAST(NULL AS TIMESTAMPTZ) AS valid_to";
+  if (history.snapshot->files.empty()) return BeginHistory(context, history, table, begun);
+  const std::string open = warehouse::StoredRows(context, history, history.snapshot->files) + " WHERE valid_to IS NULL";
+  const std::string differing = FormatSql(
+      "SELECT coalesce(o.tusk_file, n.tusk_file) AS tusk_file, coalesce(o.file_row_number, n.file_row_number) AS file_row_number "
+      "FROM {} AS o FULL JOIN {} AS n USING (digest, number) WHERE o.tusk_file IS NULL OR n.tusk_file IS NULL",
+      RawSql(RowDigests(metadata, open)),
+      RawSql(RowDigests(metadata, warehouse::StoredRows(context, table, table.snapshot->files))));
+  TUSK_ASSIGN(const std::string places, workspace.Keep("places", differing));
+  TUSK_TRY(StoreVersionsOf(workspace, history, history, places,
+                           "tusk_file, file_row_number, CASE WHEN valid_from < " + time + " THEN 'u' ELSE 'd' END, " + columns +
+                               ", valid_from, " + time));
+  return StoreVersionsOf(workspace, history, table, places, "CAST(NULL AS VARCHAR), CAST(NULL AS BIGINT), 'i', " + begun);
 }
 
 }  // namespace tusk::databases::capture

@@ -38,15 +38,15 @@ uint64_t KeyIndexes::ChosenBytes() const {
   return bytes;
 }
 
-Result<std::string> KeyIndexes::Candidates(sql::views::ViewQueries& queries, const sql::warehouse::Target& table,
-                                           std::vector<sql::views::LookupKey> keys, const std::string& probes) {
+Result<std::string> KeyIndexes::Candidates(sql::warehouse::TemporaryTables& queries, const sql::warehouse::Target& table,
+                                           std::vector<sql::warehouse::LookupKey> keys, const std::string& probes) {
   Table& known = Of(table);
   std::vector<sql::tables::DataFile> indexed, others;
   for (const sql::tables::DataFile& file : table.snapshot->files)
     (known.chosen.contains(file.path) ? indexed : others).push_back(file);
   const std::string scanned = sql::warehouse::StoredRows(queries.context(), table, std::move(others));
   if (indexed.empty()) return scanned;
-  TUSK_ASSIGN(const sql::views::Probes wanted, sql::views::ProbesOf(queries, std::move(keys), probes));
+  TUSK_ASSIGN(const sql::warehouse::Probes wanted, sql::warehouse::ProbesOf(queries, std::move(keys), probes));
   const Result<std::string> fetched = known.lookup.Candidates(queries, table, indexed, wanted);
   if (fetched.ok()) return FormatSql("(SELECT * FROM {} UNION ALL BY NAME SELECT * FROM {})", RawSql(scanned), RawSql(*fetched));
   if (sql::FromStatus(fetched.status()).code != sql::sqlstate::kOutOfMemory) return fetched.status();

@@ -1,4 +1,4 @@
-// Decides which files of a subscription's tables get an index from key to row (sqlgateway/views/row_lookup.h).
+// Decides which files of a subscription's tables get an index from key to row (sqlgateway/execution/warehouse/row_lookup.h).
 //
 // These are the large files in which a row has changed. The engine skips most others by the range of their keys.
 // Errors: SQL errors. Thread: one. Owner: it outlives the batches, but not the engine.
@@ -9,24 +9,24 @@
 #include <string>
 #include <vector>
 
-#include "sqlgateway/views/row_lookup.h"
+#include "sqlgateway/execution/warehouse/row_lookup.h"
 
 namespace tusk::databases::capture {
 
 class KeyIndexes {
  public:
   // Returns a FROM item as warehouse::StoredRows does, with at least the rows whose keys are in `probes`, another FROM item.
-  Result<std::string> Candidates(sql::views::ViewQueries& queries, const sql::warehouse::Target& table,
-                                 std::vector<sql::views::LookupKey> keys, const std::string& probes);
+  Result<std::string> Candidates(sql::warehouse::TemporaryTables& queries, const sql::warehouse::Target& table,
+                                 std::vector<sql::warehouse::LookupKey> keys, const std::string& probes);
   // `found` is a FROM item with the column tusk_file.
   Status NoteFoundRows(sql::warehouse::Context& context, const sql::warehouse::Target& table, const std::string& found);
 
  private:
-  static constexpr sql::views::IndexPolicy kPolicy{.min_rows = 20'000, .scans_before_indexing = 0};
+  static constexpr sql::warehouse::IndexPolicy kPolicy{.min_rows = 20'000, .scans_before_indexing = 0, .is_for_writers = true};
   struct Table {
     // An index has the columns with which it was built.
     std::vector<sql::tables::Field> fields{};
-    sql::views::RowLookup lookup{kPolicy};
+    sql::warehouse::RowLookup lookup{kPolicy};
     // The sizes of the files that have an index or will get one, by their paths.
     std::map<std::string, uint64_t> chosen{};
   };

@@ -53,7 +53,7 @@ Result<bool> Replica::HasOnly(size_t column, Row values) {
 Result<std::optional<Tuples>> Replica::FindKeys(const std::vector<size_t>& columns, const Tuples& wanted) {
   TUSK_ASSIGN(const warehouse::Target table, Open(false));
   TUSK_ASSIGN(const std::string probes, LoadTuples(workspace_, table, columns, wanted));
-  std::vector<sql::views::LookupKey> lookup;
+  std::vector<sql::warehouse::LookupKey> lookup;
   std::string condition = "true", texts;
   for (const size_t column : columns) {
     const SqlArgument name = SqlName(source_.columns[column].name);
@@ -61,7 +61,7 @@ Result<std::optional<Tuples>> Replica::FindKeys(const std::vector<size_t>& colum
     lookup.push_back({name.sql(), "k" + std::to_string(lookup.size())});
   }
   for (const size_t column : source_.key) texts += ", " + KeyAsText(table.snapshot->metadata.fields[column]);
-  sql::views::ViewQueries queries(workspace_.context());
+  sql::warehouse::TemporaryTables queries(workspace_.context());
   TUSK_ASSIGN(const std::string candidates, workspace_.indexes().Candidates(queries, table, std::move(lookup), probes));
   TUSK_ASSIGN(
       const std::string found,

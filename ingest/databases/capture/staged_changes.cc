@@ -180,11 +180,11 @@ Status StagedChanges::ApplyByFile(const Store& store) const {
   return store_part({}, RawSql("NULL"));
 }
 
-Result<std::string> StagedChanges::Candidates(sql::views::ViewQueries& queries) const {
+Result<std::string> StagedChanges::Candidates(sql::warehouse::TemporaryTables& queries) const {
   const SourceTable& table = changes_.table();
   if (files_ || table.key.empty())
     return warehouse::StoredRows(queries.context(), searched_, files_.value_or(searched_.snapshot->files));
-  std::vector<sql::views::LookupKey> keys;
+  std::vector<sql::warehouse::LookupKey> keys;
   for (size_t i = 0; i < table.key.size(); ++i)
     keys.push_back({SqlName(table.columns[table.key[i]].name).sql(), "k" + std::to_string(i)});
   return workspace_.indexes().Candidates(queries, searched_, std::move(keys), rows_ + " WHERE lookup <> 'n'");
@@ -196,7 +196,7 @@ Result<std::string> StagedChanges::FindOldRows(bool wants_all_values, std::strin
     if (wants_all_values || unchanged_columns_.contains(i))
       columns += FormatSql(", r.{} AS c{}", SqlName(table.columns[i].name), i);
   }
-  sql::views::ViewQueries queries(workspace_.context());
+  sql::warehouse::TemporaryTables queries(workspace_.context());
   TUSK_ASSIGN(const std::string candidates, Candidates(queries));
   TUSK_ASSIGN(const std::string found, workspace_.Keep("old", QueryOfOldRows(candidates, columns)));
   TUSK_TRY(CheckFoundOnce(found));

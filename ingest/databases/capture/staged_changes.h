@@ -53,7 +53,7 @@ class StagedChanges {
   void AppendRow(std::string_view row, std::string* lines);
   Status CheckFoundOnce(const std::string& found) const;
   Status ApplyByFile(const Store& store) const;
-  Result<std::string> Candidates(sql::views::ViewQueries& queries) const;
+  Result<std::string> Candidates(sql::warehouse::TemporaryTables& queries) const;
   std::string QueryOfOldRows(const std::string& candidates, const std::string& columns) const;
 
   Workspace& workspace_;

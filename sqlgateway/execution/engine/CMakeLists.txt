@@ -78,7 +78,7 @@ if(TUSK_HAS_SQL)
       range_function.cc
       row_encoder.cc
       scalar_functions.cc
-      sorted_rows.cc
+      row_pages.cc sorted_rows.cc
       string_aggregate.cc
       string_calls.cc
       string_codecs.cc

@@ -21,6 +21,9 @@ class RowIndex {
   // Appends the rows that have one of the hashes, and whose numbers are not hidden, to a temporary table with the same columns.
   // The hashes are distinct and in ascending order.
   virtual Status CopyMatches(std::span<const uint64_t> hashes, const tables::RowRanges& hidden, const std::string& table) = 0;
+  virtual bool MayHaveAny(std::span<const uint64_t> hashes) const = 0;
+  // A spilled block has thousands of rows. This moves the rows to small pages of a temporary file, if there is room for one.
+  virtual void MoveToFile() = 0;
 };
 
 }  // namespace tusk::sql::engine

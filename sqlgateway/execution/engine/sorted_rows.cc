@@ -7,9 +7,12 @@
 #include <duckdb/common/vector/flat_vector.hpp>
 #include <duckdb/main/appender.hpp>
 #include "sqlgateway/execution/engine/errors.h"
+#include "sqlgateway/execution/engine/row_pages.h"
 
 namespace tusk::sql::engine {
 namespace {
+
+constexpr duckdb::idx_t kRowsPerPage = 64;
 
 bool IsHiddenRow(const tables::RowRanges& hidden, uint64_t row) {
   const auto range = std::ranges::upper_bound(hidden, row, {}, &tables::RowRange::end);
@@ -61,29 +64,65 @@ class SortedRows final : public RowIndex {
     return Try<bool>(copy).status();
   }
 
+  bool MayHaveAny(std::span<const uint64_t> hashes) const override {
+    return std::ranges::any_of(hashes, [this](uint64_t hash) { return filter_.MayHave(hash); });
+  }
+
+  // After a failure the rows stay where they are.
+  void MoveToFile() override {
+    if (rows_ && !pages_ && Try<bool>([this] { return WritePages(); }).ok()) rows_->Reset();
+  }
+
  private:
   // Reads chunks in any order, without copying them.
   struct Cursor {
-    explicit Cursor(const duckdb::ColumnDataCollection& source) : rows(source) {
+    explicit Cursor(const duckdb::ColumnDataCollection& source, const RowPages* moved = nullptr) : rows(source), pages(moved) {
       rows.InitializeScan(scan);
       rows.InitializeScanChunk(chunk);
     }
 
     // Returns the hashes of the chunk. A collection that was only appended to has one segment.
     std::span<const uint64_t> MoveTo(size_t number) {
-      chunk.Reset();
-      rows.ScanAtIndex(scan, position, chunk, number, 0, 0);
+      if (pages != nullptr) {
+        pages->Read(number, chunk);
+      } else {
+        chunk.Reset();
+        rows.ScanAtIndex(scan, position, chunk, number, 0, 0);
+      }
       return {duckdb::FlatVector::GetData<uint64_t>(chunk.data[0]), chunk.size()};
     }
 
     const duckdb::ColumnDataCollection& rows;
+    const RowPages* pages;
     duckdb::ColumnDataParallelScanState scan;
     duckdb::ColumnDataLocalScanState position;
     duckdb::DataChunk chunk;
   };
 
-  void AppendMatches(std::span<const uint64_t> hashes, const tables::RowRanges& hidden, duckdb::Appender& appender) const {
+  bool WritePages() {
+    auto pages = std::make_unique<RowPages>();
+    std::vector<uint64_t> last_hashes;
     Cursor cursor(*rows_);
+    duckdb::DataChunk page;
+    rows_->InitializeScanChunk(page);
+    for (size_t i = 0; i < rows_->ChunkCount(); ++i) {
+      const std::span<const uint64_t> hashes = cursor.MoveTo(i);
+      for (duckdb::idx_t first = 0; first < hashes.size(); first += kRowsPerPage) {
+        const duckdb::idx_t count = std::min<duckdb::idx_t>(kRowsPerPage, hashes.size() - first);
+        page.Reset();
+        page.Append(cursor.chunk, duckdb::SelectionVector(first, count), count);
+        pages->Append(page);
+        last_hashes.push_back(hashes[first + count - 1]);
+      }
+    }
+    pages->Finish();
+    pages_ = std::move(pages);
+    last_hashes_ = std::move(last_hashes);
+    return true;
+  }
+
+  void AppendMatches(std::span<const uint64_t> hashes, const tables::RowRanges& hidden, duckdb::Appender& appender) const {
+    Cursor cursor(*rows_, pages_.get());
     duckdb::DataChunk found;
     rows_->InitializeScanChunk(found);
     duckdb::SelectionVector selection(STANDARD_VECTOR_SIZE);
@@ -113,6 +152,8 @@ class SortedRows final : public RowIndex {
   duckdb::Connection& connection_;
   // It is null if there are no rows.
   const std::unique_ptr<duckdb::ColumnDataCollection> rows_;
+  // If these exist, they have the rows, and each counts as a chunk.
+  std::unique_ptr<RowPages> pages_;
   RowHashFilter filter_;
   std::vector<uint64_t> last_hashes_;
 };

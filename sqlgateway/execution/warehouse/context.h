@@ -20,6 +20,8 @@
 
 namespace tusk::sql::warehouse {
 
+class RowLookup;  // row_lookup.h
+
 struct Context {
   engine::Engine& engine;
   catalog::Catalog& catalog;
@@ -45,6 +47,8 @@ struct Context {
   // It is set for an INSERT that is committed with this context as soon as it has run. A small data file is then stored in the
   // background, and this receives the outcome. Whoever reads or commits the file calls AwaitDataFile first.
   std::shared_ptr<std::shared_future<Status>> background_file{};
+  // If set, upserts and enforced keys use and keep its indexes.
+  RowLookup* lookup = nullptr;
 
   bool HasBackgroundFile() const { return background_file && background_file->valid(); }
   Status AwaitDataFile() const { return HasBackgroundFile() ? background_file->get() : OkStatus(); }

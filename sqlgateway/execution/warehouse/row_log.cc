@@ -94,6 +94,7 @@ class Flush {
   Status Upsert(const NextPackedRows& next) {
     Transaction transaction;
     Context own{context_.engine, context_.catalog, context_.names, transaction, context_.user, context_.id};
+    own.lookup = context_.lookup;
     TUSK_TRY(UpsertPackedRows(own, folder_, table_, next));
     TUSK_ASSIGN(changes_, ChangesWithMark(own, {{"", "", 1, "", 0755, folder_}, table_}, {}));
     // Ingested tables have no enforced keys, so nothing needs the context that ends here.

@@ -10,7 +10,10 @@
 
 #include "common/base/try.h"
 #include "common/text/sql_quoting.h"
+#include "common/text/sql_template.h"
+#include "sqlgateway/execution/warehouse/data_files.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
+#include "sqlgateway/execution/warehouse/key_search.h"
 #include "sqlgateway/execution/warehouse/table_locks.h"
 #include "sqlgateway/language/analyzer/from_items.h"
 #include "sqlgateway/storage/tables/file_stats.h"
@@ -79,10 +82,28 @@ DataFiles FilesThatMayOverlap(const tables::Metadata& metadata, const tables::In
   return others;
 }
 
+// Returns false only if it is certain.
+Result<bool> MayShareKey(Context& context, const Target& target, const tables::Index& key, const DataFiles& added,
+                         const DataFiles& others) {
+  if (others.empty() || ColumnHidingRowPlaces(target.snapshot->metadata) != nullptr) return !others.empty();
+  std::vector<std::string> columns;
+  std::string wanted = StoredRows(context, target, added) + " WHERE true";
+  for (const tables::IndexElement& element : key.elements) {
+    columns.push_back(element.column);
+    if (!key.nulls_not_distinct) wanted += FormatSql(" AND {} IS NOT NULL", SqlName(element.column));
+  }
+  TemporaryTables kept(context);
+  TUSK_ASSIGN(const auto found, FindRowsByKey(kept, target, others, columns, wanted));
+  if (!found) return true;
+  TUSK_ASSIGN(const uint64_t rows, kept.CountRows(*found));
+  return rows > 0;
+}
+
 Result<KeyValues> FindCommonKey(Context& context, const Target& target, const tables::Index& key, const DataFiles& added,
                                 const DataFiles& all_others) {
   const DataFiles others = FilesThatMayOverlap(target.snapshot->metadata, key, added, all_others);
-  if (others.empty()) return KeyValues();
+  TUSK_ASSIGN(const bool may_share, MayShareKey(context, target, key, added, others));
+  if (!may_share) return KeyValues();
   std::string condition;
   for (size_t i = 0; i < key.elements.size(); ++i) {
     condition += (i == 0 ? "stored." : " AND stored.") + KeyColumn(i) +

@@ -1,6 +1,6 @@
 // Enforces primary keys, unique constraints and unique indexes.
 //
-// There is no index. After a statement has written data files, their keys are compared with each other and with those of the
+// After a statement has written data files, their keys are compared with each other and with those of the
 // table's other files. The commit compares them with the files that other transactions have added in the meantime. So no commit
 // to a table with an enforced key may bypass GuardKeys.
 //

@@ -9,6 +9,7 @@
 #include "sqlgateway/execution/warehouse/changed_rows.h"
 #include "sqlgateway/execution/warehouse/data_files.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
+#include "sqlgateway/execution/warehouse/key_search.h"
 #include "sqlgateway/execution/warehouse/unique_keys.h"
 
 namespace tusk::sql::warehouse {
@@ -24,7 +25,7 @@ std::string ComparedUpsertKey(const tables::Metadata& metadata, const std::strin
 }
 
 // Of several old rows with one key, the first is updated and the others are deleted.
-std::string QueryOfUpsertChanges(Context& context, const Target& target, const std::vector<std::string>& key) {
+std::string QueryOfUpsertChanges(const Target& target, const std::vector<std::string>& key, const std::string& stored) {
   std::string keys, same_key, values;
   for (const std::string& column : key) {
     const SqlArgument name = SqlName(column);
@@ -38,7 +39,7 @@ std::string QueryOfUpsertChanges(Context& context, const Target& target, const s
   const std::string old_rows =
       "SELECT r.tusk_file, r.file_row_number, CASE WHEN row_number() OVER (PARTITION BY latest.tusk_position) = 1 THEN "
       "latest.tusk_position END AS tusk_position FROM " +
-      StoredRows(context, target, target.snapshot->files) + " AS r JOIN " + latest;
+      stored + " AS r JOIN " + latest;
   const std::string new_rows = "SELECT r.* FROM " + std::string(kUpsertList) + " AS r LEFT JOIN " + latest +
                                " WHERE r.tusk_change <> 'd' AND (r.tusk_position < latest.tusk_position) IS NOT TRUE";
   return "SELECT stale.tusk_file AS " + std::string(kOldFileColumn) + ", stale.file_row_number AS " + std::string(kOldRowColumn) +
@@ -49,8 +50,12 @@ std::string QueryOfUpsertChanges(Context& context, const Target& target, const s
 
 Status StoreUpserts(Context& context, const Target& target, const std::string& select, const std::vector<std::string>& key) {
   TUSK_TRY(context.engine.Execute("CREATE OR REPLACE TEMP TABLE " + std::string(kUpsertList) + " AS " + select));
+  TemporaryTables kept(context);
+  TUSK_ASSIGN(const auto found,
+              FindRowsByKey(kept, target, target.snapshot->files, key, std::string(kUpsertList) + " WHERE tusk_change <> 'i'"));
+  const std::string stored = found ? *found : StoredRows(context, target, target.snapshot->files);
   TUSK_TRY(context.engine.Execute("CREATE OR REPLACE TEMP TABLE " + std::string(kUpsertChanges) + " AS " +
-                                  QueryOfUpsertChanges(context, target, key)));
+                                  QueryOfUpsertChanges(target, key, stored)));
   // A row that somebody else adds meanwhile may have one of the keys.
   return StoreChangedRows(context, target, {.rows = kUpsertChanges, .operation = "STREAMING UPDATE", .depends_on_all_rows = true})
       .status();

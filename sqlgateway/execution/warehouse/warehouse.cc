@@ -9,6 +9,7 @@
 #include "sqlgateway/execution/warehouse/compaction.h"
 #include "sqlgateway/execution/warehouse/copy_rows.h"
 #include "sqlgateway/execution/warehouse/row_log.h"
+#include "sqlgateway/execution/warehouse/row_lookup.h"
 #include "sqlgateway/execution/warehouse/search_path.h"
 #include "sqlgateway/execution/warehouse/table_properties.h"
 #include "sqlgateway/execution/warehouse/unique_keys.h"
@@ -57,7 +58,12 @@ void Warehouse::UseFiles(std::shared_ptr<dfs::FileSystem> files) {
   catalog_.UseFiles(std::move(files));
 }
 
-Context Warehouse::NewContext(std::string id) { return {*engine_, catalog_, names_, transaction_, user_, std::move(id)}; }
+Context Warehouse::NewContext(std::string id) {
+  if (!lookup_) lookup_ = std::make_shared<RowLookup>(IndexPolicy{.is_for_writers = true});
+  Context context{*engine_, catalog_, names_, transaction_, user_, std::move(id)};
+  context.lookup = lookup_.get();
+  return context;
+}
 
 Result<catalog::Relation> Warehouse::Resolve(const dialect::Name& name) { return names_.GetTable(name); }
 

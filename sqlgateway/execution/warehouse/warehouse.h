@@ -76,6 +76,8 @@ class Warehouse {
   Transaction transaction_;
   NameResolver names_;
   Sequences sequences_;
+  // It is shared only so that its type can be incomplete here.
+  std::shared_ptr<RowLookup> lookup_;
 };
 
 }  // namespace tusk::sql::warehouse

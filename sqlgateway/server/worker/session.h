@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "sqlgateway/execution/warehouse/name_resolver.h"
+#include "sqlgateway/execution/warehouse/row_lookup.h"
 #include "sqlgateway/execution/warehouse/sequences.h"
 #include "sqlgateway/language/dialect/statement.h"
 #include "sqlgateway/server/worker/channel.h"
@@ -148,6 +149,7 @@ class Session {
   bool copying_ = false;        // the client sends data
   bool has_changes_ = false;    // the engine may have rows of a change
   size_t steps_ = 0;            // of the statement that made them
+  warehouse::RowLookup lookup_{{.is_for_writers = true}};
   InsertBatch inserts_;
   std::map<std::string, Portal> portals_;
   std::map<std::string, Cursor> cursors_;

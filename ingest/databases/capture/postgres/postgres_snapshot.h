@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "ingest/databases/capture/change_source.h"
-#include "ingest/databases/drivers/address.h"
 #include "ingest/databases/capture/postgres/session.h"
+#include "ingest/databases/drivers/address.h"
 
 namespace tusk::databases::capture {
 

@@ -53,6 +53,32 @@ TEST(LoggedStatement, IsAWriteUnlessItIsKnown) {
   EXPECT_EQ(KindOf("DROP SCHEMA IF EXISTS d"), kDropDatabase);
 }
 
+// Returns what the clauses make of the columns id, a and b. The expected values are those of MySQL's manual for ALTER TABLE.
+std::string EditedColumns(const std::string& clauses) {
+  const auto edits = ClassifyStatement("ALTER TABLE t " + clauses, "d", true).edits;
+  const auto edited = edits ? ApplyColumnEdits({{}, {{"id", "integer"}, {"a", "text"}, {"b", "text"}}, {0}}, *edits) : std::nullopt;
+  if (!edited) return "copy";
+  std::string text;
+  for (const capture::SourceColumn& column : edited->table.columns) {
+    text += (text.empty() ? "" : " ") + column.name + ":" + (column.id <= 3 ? std::to_string(column.id) : column.type);
+    if (edited->initial_values.contains(column.name)) text += "=" + edited->initial_values.at(column.name);
+  }
+  return text;
+}
+
+TEST(ColumnEdits, GiveEachColumnItsOriginOrItsFirstValue) {
+  EXPECT_EQ(EditedColumns("RENAME COLUMN A TO b, RENAME COLUMN b TO a"), "id:1 b:2 a:3");
+  EXPECT_EQ(EditedColumns("DROP a, ADD a int(11) UNSIGNED NOT NULL FIRST"), "a:bigint=0 id:1 b:3");
+  EXPECT_EQ(EditedColumns("ADD e enum('x','y') NOT NULL AFTER id, ALGORITHM=INSTANT"), "id:1 e:text=x a:2 b:3");
+}
+
+TEST(ColumnEdits, LeaveToACopyWhatTheTextDoesNotTell) {
+  for (const char* clause : {"DROP id", "DROP PRIMARY KEY", "DROP PARTITION p", "ADD c timestamp", "ADD c int AUTO_INCREMENT",
+                             "ADD c date DEFAULT now()", "ADD c int DEFAULT 0x10", "ADD c decimal(3,1) DEFAULT 1.25", "ADD c int DEFAULT b'1'",
+                             "ADD c text DEFAULT 'a\\n'", "MODIFY a varchar(1)", "ADD c int, CONVERT TO CHARACTER SET ascii"})
+    EXPECT_EQ(EditedColumns(clause), "copy") << clause;
+}
+
 TEST(CascadingKeys, AreThoseWithAnAction) {
   const auto keys = FindCascadingKeys(
       "CREATE TABLE `t` (`references` int COMMENT 'REFERENCES x (y) ON DELETE CASCADE', `u` timestamp ON UPDATE "

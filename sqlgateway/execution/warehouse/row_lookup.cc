@@ -1,4 +1,4 @@
-#include "sqlgateway/views/row_lookup.h"
+#include "sqlgateway/execution/warehouse/row_lookup.h"
 
 #include <algorithm>
 #include <array>
@@ -11,9 +11,12 @@
 #include "sqlgateway/execution/warehouse/data_files.h"
 #include "sqlgateway/execution/warehouse/deletion_vectors.h"
 #include "sqlgateway/storage/tables/row_count.h"
+#include "sqlgateway/storage/tables/schema_text.h"
 
-namespace tusk::sql::views {
+namespace tusk::sql::warehouse {
 namespace {
+
+constexpr uint64_t kMaxRowsIndexedForWriters = 100'000'000, kSearchesUntilUnused = 1000;
 
 constexpr auto kIntegerOids = std::to_array({types::oid::kInt2, types::oid::kInt4, types::oid::kInt8});
 constexpr auto kTextOids = std::to_array({types::oid::kText, types::oid::kVarchar});
@@ -39,9 +42,9 @@ std::string WithAlias(const std::string& value) {
   return value.starts_with(kCast) ? "CAST(a." + value.substr(kCast.size()) : "a." + value;
 }
 
-std::string IndexedColumns(const warehouse::Target& table, const std::string& hash, uint64_t number) {
+std::string IndexedColumns(const Target& table, const std::string& hash, uint64_t number) {
   return hash + " AS \"tusk hash\", file_row_number, CAST(" + std::to_string(number) + " AS BIGINT) AS \"tusk index\", " +
-         warehouse::ColumnList(table.snapshot->metadata);
+         ColumnList(table.snapshot->metadata);
 }
 
 std::string HashOfValues(const Probes& probes) {
@@ -50,7 +53,15 @@ std::string HashOfValues(const Probes& probes) {
   return "hash(" + text::Join(values) + ")";
 }
 
-Result<std::vector<uint64_t>> SortedHashesOf(ViewQueries& queries, const Probes& probes) {
+// An engine can serve several users, of whom not all may read the file.
+std::string ContentsOfIndex(const std::string& user, const tables::Metadata& metadata, const std::string& hash) {
+  std::string contents = user + "\n" + metadata.id + "\n" + hash;
+  for (const tables::Field& field : metadata.fields)
+    contents.append("\n").append(field.name).append("\n").append(tables::PhysicalName(field)).append("\n").append(field.type);
+  return contents;
+}
+
+Result<std::vector<uint64_t>> SortedHashesOf(TemporaryTables& queries, const Probes& probes) {
   std::vector<std::string> columns;
   while (columns.size() < probes.keys.size()) columns.push_back(ProbeColumn(columns.size()));
   TUSK_ASSIGN(const auto rows, queries.context().engine.Run("SELECT hash(" + text::Join(columns) + ") FROM " + probes.values));
@@ -88,7 +99,7 @@ std::string Probes::Filter(const std::string& rows) const {
   return "(SELECT a.* FROM " + rows + " AS a SEMI JOIN " + values + " AS b ON " + Condition() + ")";
 }
 
-Result<Probes> ProbesOf(ViewQueries& queries, std::vector<LookupKey> keys, const std::string& from,
+Result<Probes> ProbesOf(TemporaryTables& queries, std::vector<LookupKey> keys, const std::string& from,
                         const std::string& more_columns) {
   std::vector<std::string> columns, counts;
   for (const LookupKey& key : keys) {
@@ -106,30 +117,49 @@ bool RowLookup::HasLargeFile(const tables::Snapshot& table) const {
   return std::ranges::any_of(table.files, [this](const auto& file) { return tables::RowsOf(file) >= policy_.min_rows; });
 }
 
-Result<const RowLookup::SearchedFile*> RowLookup::IndexOf(ViewQueries& queries, const warehouse::Target& table,
+Result<const RowLookup::SearchedFile*> RowLookup::IndexOf(TemporaryTables& queries, const Target& table,
                                                           const tables::DataFile& file, const Probes& probes) {
   const SearchedFile* const none = nullptr;
   const uint64_t rows = tables::RowsOf(file);
   if (rows < policy_.min_rows || rows < probes.count * policy_.min_rows_per_probe ||
-      warehouse::ColumnHidingRowPlaces(table.snapshot->metadata) != nullptr)
+      ColumnHidingRowPlaces(table.snapshot->metadata) != nullptr)
     return none;
   const std::string hash = HashOfValues(probes);
-  SearchedFile& searched = tables_[table.relation.folder][file.path][hash];
+  SearchedFile& searched =
+      tables_[table.relation.folder][file.path][ContentsOfIndex(queries.context().user, table.snapshot->metadata, hash)];
+  searched.last_search = searches_;
   searched.version = std::max(searched.version, table.snapshot->version);
   if (!searched.index) {
     if (searched.scans++ < policy_.scans_before_indexing) return none;
+    if (policy_.is_for_writers && (last_building_search_ == searches_ || !MakeRoom(rows))) return none;
+    last_building_search_ = searches_;
+    // An index that does not fit into memory is not tried again at once.
+    searched.scans = 0;
     tables::DataFile whole = file;
     whole.deletion_vector.clear();
     searched.number = ++indexes_built_;
     const std::string select = "SELECT " + IndexedColumns(table, hash, searched.number) + " FROM " +
-                               warehouse::StoredRows(queries.context(), table, {whole}) + " ORDER BY 1";
+                               StoredRows(queries.context(), table, {whole}) + " ORDER BY 1";
     TUSK_ASSIGN(searched.index, queries.context().engine.IndexRows(select));
+    searched.rows = rows;
+    if (policy_.is_for_writers) searched.index->MoveToFile();
   }
   return static_cast<const SearchedFile*>(&searched);
 }
 
+bool RowLookup::MakeRoom(uint64_t rows) {
+  for (auto& [folder, files] : tables_) {
+    for (auto& [path, searches] : files) {
+      std::erase_if(searches, [this](const auto& entry) { return entry.second.last_search + kSearchesUntilUnused < searches_; });
+      for (const auto& [contents, searched] : searches) rows += searched.rows;
+    }
+    std::erase_if(files, [](const auto& entry) { return entry.second.empty(); });
+  }
+  return rows <= kMaxRowsIndexedForWriters;
+}
+
 // A search may be in the version before the newest one, so the files of later versions are kept.
-void RowLookup::ForgetRemovedFiles(const warehouse::Target& table) {
+void RowLookup::ForgetRemovedFiles(const Target& table) {
   std::erase_if(tables_[table.relation.folder], [&table](const auto& entry) {
     const auto is_older = [&table](const auto& search) { return search.second.version < table.snapshot->version; };
     return std::ranges::all_of(entry.second, is_older) &&
@@ -137,10 +167,11 @@ void RowLookup::ForgetRemovedFiles(const warehouse::Target& table) {
   });
 }
 
-Result<std::string> RowLookup::Candidates(ViewQueries& queries, const warehouse::Target& table,
+Result<std::string> RowLookup::Candidates(TemporaryTables& queries, const Target& table,
                                           const std::vector<tables::DataFile>& files, const Probes& probes) {
-  warehouse::Context& context = queries.context();
-  if (probes.count == 0) return warehouse::StoredRows(context, table, {});
+  Context& context = queries.context();
+  if (probes.count == 0) return StoredRows(context, table, {});
+  ++searches_;
   ForgetRemovedFiles(table);
   std::vector<tables::DataFile> scanned;
   std::vector<uint64_t> hashes;
@@ -154,23 +185,24 @@ Result<std::string> RowLookup::Candidates(ViewQueries& queries, const warehouse:
     if (fetched.empty()) {
       TUSK_ASSIGN(hashes, SortedHashesOf(queries, probes));
       TUSK_ASSIGN(fetched, queries.Keep("SELECT " + IndexedColumns(table, HashOfValues(probes), 0) + " FROM " +
-                                        warehouse::StoredRows(context, table, {})));
+                                        StoredRows(context, table, {})));
     }
-    TUSK_ASSIGN(const tables::RowRanges hidden, warehouse::ReadHiddenRows(context.catalog.files(), table, file));
-    TUSK_TRY(searched->index->CopyMatches(hashes, hidden, fetched.substr(fetched.rfind('.') + 1)));
-    urls += FormatSql(" WHEN {} THEN {}", searched->number, SqlString(warehouse::UrlOfFile(table, file)));
+    urls += FormatSql(" WHEN {} THEN {}", searched->number, SqlString(UrlOfFile(table, file)));
     ++indexed_searches_;
+    if (!searched->index->MayHaveAny(hashes)) continue;
+    TUSK_ASSIGN(const tables::RowRanges hidden, ReadHiddenRows(context.catalog.files(), table, file));
+    TUSK_TRY(searched->index->CopyMatches(hashes, hidden, fetched.substr(fetched.rfind('.') + 1)));
   }
-  const std::string others = warehouse::StoredRows(context, table, std::move(scanned));
+  const std::string others = StoredRows(context, table, std::move(scanned));
   if (fetched.empty()) return others;
-  const std::string select = "SELECT " + warehouse::ColumnList(table.snapshot->metadata);
+  const std::string select = "SELECT " + ColumnList(table.snapshot->metadata);
   return "(" + select + ", tusk_file, file_row_number FROM " + others + " UNION ALL " + select + ", CASE \"tusk index\"" + urls +
          " END, file_row_number FROM " + fetched + ")";
 }
 
-Result<std::string> RowLookup::Find(ViewQueries& queries, const warehouse::Target& table, const Probes& probes) {
+Result<std::string> RowLookup::Find(TemporaryTables& queries, const Target& table, const Probes& probes) {
   TUSK_ASSIGN(const std::string candidates, Candidates(queries, table, table.snapshot->files, probes));
   return probes.Filter(candidates);
 }
 
-}  // namespace tusk::sql::views
+}  // namespace tusk::sql::warehouse

@@ -1,0 +1,63 @@
+#include "sqlgateway/execution/engine/row_pages.h"
+
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <atomic>
+#include <cerrno>
+#include <cstring>
+#include <string>
+
+#include <duckdb/common/serializer/binary_deserializer.hpp>
+#include <duckdb/common/serializer/binary_serializer.hpp>
+
+namespace tusk::sql::engine {
+namespace {
+
+constexpr int kMaxPageFiles = 500;
+std::atomic<int> open_page_files = 0;
+
+[[noreturn]] void FailAtPageFile() {
+  throw duckdb::IOException(std::string("cannot use the file of an index in /tmp: ") + std::strerror(errno));
+}
+
+}  // namespace
+
+RowPages::RowPages() : file_(open_page_files < kMaxPageFiles ? std::tmpfile() : nullptr) {
+  if (file_ == nullptr) FailAtPageFile();
+  ::fcntl(::fileno(file_), F_SETFD, FD_CLOEXEC);
+  ++open_page_files;
+}
+
+RowPages::~RowPages() {
+  std::fclose(file_);
+  --open_page_files;
+}
+
+void RowPages::Append(const duckdb::DataChunk& page) {
+  buffer_.Rewind();
+  duckdb::BinarySerializer writer(buffer_);
+  writer.Begin();
+  page.Serialize(writer, false);
+  writer.End();
+  if (std::fwrite(buffer_.GetData(), buffer_.GetPosition(), 1, file_) != 1) FailAtPageFile();
+  offsets_.push_back(offsets_.back() + buffer_.GetPosition());
+}
+
+void RowPages::Finish() {
+  if (std::fflush(file_) != 0) FailAtPageFile();
+}
+
+void RowPages::Read(size_t number, duckdb::DataChunk& page) const {
+  std::vector<duckdb::data_t> bytes(offsets_.at(number + 1) - offsets_[number]);
+  if (::pread(::fileno(file_), bytes.data(), bytes.size(), static_cast<off_t>(offsets_[number])) != std::ssize(bytes))
+    FailAtPageFile();
+  duckdb::MemoryStream stream(bytes.data(), bytes.size());
+  duckdb::BinaryDeserializer reader(stream);
+  page.Destroy();
+  reader.Begin();
+  page.Deserialize(reader);
+  reader.End();
+}
+
+}  // namespace tusk::sql::engine
