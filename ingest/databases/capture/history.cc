@@ -11,7 +11,6 @@ namespace tusk::databases::capture {
 namespace {
 
 constexpr size_t kHistoryTimeColumns = 2;
-constexpr size_t kMaxVersionsAtOnce = 256;
 
 // The query returns the columns of warehouse::ChangedRows, by position.
 Status StoreVersions(Workspace& workspace, const warehouse::Target& history, const std::string& select) {
@@ -57,26 +56,17 @@ std::string RowDigests(const tables::Metadata& metadata, const std::string& from
       RawSql(texts), RawSql(from));
 }
 
-// Returns the table's files that have rows among `places`. A file has a bounded size, so many rows are taken one file at a time.
+// Returns the table's files that have rows among `places`.
 Result<std::vector<std::vector<tables::DataFile>>> FileGroups(Workspace& workspace, const warehouse::Target& table,
                                                               const std::string& places) {
   TUSK_ASSIGN(const auto counts,
               warehouse::ReadAllRows(workspace.context(), "SELECT tusk_file, count(*) FROM " + places + " GROUP BY 1"));
   std::map<std::string, size_t> rows_by_url;
   for (const auto& row : counts) rows_by_url[row.at(0).value_or("")] = std::stoull(row.at(1).value_or("0"));
-  std::vector<std::vector<tables::DataFile>> groups;
-  size_t rows_of_group = 0;
-  for (const tables::DataFile& file : table.snapshot->files) {
-    const size_t rows = rows_by_url[warehouse::UrlOfFile(table, file)];
-    if (rows == 0) continue;
-    if (groups.empty() || rows_of_group + rows > kMaxVersionsAtOnce) {
-      groups.emplace_back();
-      rows_of_group = 0;
-    }
-    groups.back().push_back(file);
-    rows_of_group += rows;
-  }
-  return groups;
+  const auto rows_of = [&](const tables::DataFile& file) { return rows_by_url[warehouse::UrlOfFile(table, file)]; };
+  std::vector<tables::DataFile> files = table.snapshot->files;
+  std::erase_if(files, [&](const tables::DataFile& file) { return rows_of(file) == 0; });
+  return GroupsOfFewRows(files, rows_of);
 }
 
 // `list` selects the columns for StoreVersions from those rows of `table` that are among `places`.

@@ -16,6 +16,7 @@
 #include "sqlgateway/execution/warehouse/table_properties.h"
 #include "sqlgateway/storage/tables/keys.h"
 #include "sqlgateway/storage/tables/protocol_rules.h"
+#include "sqlgateway/storage/tables/row_count.h"
 
 namespace tusk::databases::capture {
 namespace {
@@ -178,12 +179,10 @@ Status Replica::RedefineTable(const SourceTable& source, bool of_history, bool k
   return keeps_rows && changes.needs_rewrite ? RewriteRows(*old, changes.values) : OkStatus();
 }
 
-// One file at a time needs no more memory than writing that file did.
 Status Replica::RewriteRows(const warehouse::Target& old, const std::vector<std::string>& values) {
   warehouse::Context& context = workspace_.context();
   TUSK_ASSIGN(const warehouse::Target table, workspace_.Reload(old));
-  for (const tables::DataFile& file : old.snapshot->files) {
-    const std::vector<tables::DataFile> files{file};
+  for (const std::vector<tables::DataFile>& files : GroupsOfFewRows(old.snapshot->files, tables::RowsOf)) {
     Result<warehouse::Written> written = warehouse::WriteRows(
         context, table,
         "SELECT " + warehouse::FittedColumns(table, values) + " FROM " + warehouse::RowSource(context, old, &files) + " AS r");

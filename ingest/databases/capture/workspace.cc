@@ -23,7 +23,7 @@
 namespace tusk::databases::capture {
 namespace {
 
-constexpr size_t kTextPieceBytes = 1 << 20;
+constexpr size_t kTextPieceBytes = 1 << 20, kMaxRowsOfGroup = 128;
 
 Result<tables::Field> FieldOfType(warehouse::Context& context, const std::string& type_name) {
   TUSK_ASSIGN(const sql::types::Type type, warehouse::ResolveTypeName(context, type_name));
@@ -55,6 +55,22 @@ Status RestrictNewTable(warehouse::Context& context, const TableName& name, cons
 }
 
 }  // namespace
+
+std::vector<std::vector<tables::DataFile>> GroupsOfFewRows(const std::vector<tables::DataFile>& files,
+                                                           const std::function<uint64_t(const tables::DataFile&)>& rows_of) {
+  std::vector<std::vector<tables::DataFile>> groups;
+  size_t rows_of_group = 0;
+  for (const tables::DataFile& file : files) {
+    const size_t rows = rows_of(file);
+    if (groups.empty() || rows_of_group + rows > kMaxRowsOfGroup) {
+      groups.emplace_back();
+      rows_of_group = 0;
+    }
+    groups.back().push_back(file);
+    rows_of_group += rows;
+  }
+  return groups;
+}
 
 warehouse::Target WithFields(const warehouse::Target& table, std::vector<tables::Field> fields) {
   auto shape = std::make_shared<tables::Snapshot>();

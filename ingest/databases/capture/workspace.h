@@ -77,6 +77,10 @@ class Workspace {
   std::set<std::string> written_files_, temporary_tables_;
 };
 
+// One file at a time needs no more memory than writing that file did. Only files with very few rows share a group.
+std::vector<std::vector<tables::DataFile>> GroupsOfFewRows(const std::vector<tables::DataFile>& files,
+                                                           const std::function<uint64_t(const tables::DataFile&)>& rows_of);
+
 // Returns a shape for WithTextRows.
 warehouse::Target WithFields(const warehouse::Target& table, std::vector<tables::Field> fields);
 

@@ -184,11 +184,14 @@ Status CompleteChangeFeed(Context& context, tables::Change* change) {
   const std::string select = "SELECT " + ColumnList(metadata) + " FROM ";
   const std::string old_rows = select + StoredRows(context, target, std::move(before)),
                     new_rows = select + StoredRows(context, target, std::move(after));
-  TUSK_ASSIGN(
-      change->change_files,
+  auto written =
       WriteChangeFiles(context, target,
                        "SELECT *, 'delete' AS " + std::string(kChangeTypeColumn) + " FROM (" + old_rows + " EXCEPT ALL " +
-                           new_rows + ") UNION ALL SELECT *, 'insert' FROM (" + new_rows + " EXCEPT ALL " + old_rows + ")"));
+                           new_rows + ") UNION ALL SELECT *, 'insert' FROM (" + new_rows + " EXCEPT ALL " + old_rows + ")");
+  // If all rows are replaced, the files themselves are a correct feed, though not the shortest one.
+  const bool replaces_all = change->readded.empty() && removed.size() == change->base->files.size();
+  if (!written.ok() && replaces_all && FromStatus(written.status()).code == sqlstate::kOutOfMemory) return OkStatus();
+  TUSK_ASSIGN(change->change_files, std::move(written));
   change->rearranges = change->change_files.empty();
   return OkStatus();
 }

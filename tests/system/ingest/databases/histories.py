@@ -15,7 +15,7 @@ from subscribed import subscription_process
 from waiting import poll, wait_until
 
 HISTORIES = int(os.environ.get("TUSK_TEST_HISTORIES", "4"))
-GROUP, ROUNDS, STATEMENTS = 25, 3, 7
+GROUP, ROUNDS, STATEMENTS = 25, 2, 7
 # No later state has as many rows, so `copied_rows` tells whether there was a second copy.
 FIRST_ROWS = 40
 

@@ -29,7 +29,8 @@ TEST_F(KeySearch, FindsDuplicatesButNoRowThatAnotherWriterHasDeleted) {
   tables_.Do("INSERT INTO t VALUES (md5('2'))");
   // RFC 1321's algorithm gives this for "1".
   std::string csv = "c4ca4238a0b923820dcc509a6f75849b\n";
-  const Written written = tables_.warehouse().WriteCsv({"", "t"}, {"id"}, "task", [&csv] { return std::exchange(csv, {}); }).value();
+  const Written written =
+      tables_.warehouse().WriteCsv({"", "t"}, {"id"}, "task", [&csv] { return std::exchange(csv, {}); }).value();
   const auto committed = tables_.warehouse().Commit(
       {{.folder = tables_.FolderOf("t"), .base = tables_.Newest("t"), .added = written.files, .removed = {}}}, "job");
   EXPECT_EQ(FromStatus(committed.status()).code, "23505");

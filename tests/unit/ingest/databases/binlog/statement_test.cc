@@ -56,7 +56,8 @@ TEST(LoggedStatement, IsAWriteUnlessItIsKnown) {
 // Returns what the clauses make of the columns id, a and b. The expected values are those of MySQL's manual for ALTER TABLE.
 std::string EditedColumns(const std::string& clauses) {
   const auto edits = ClassifyStatement("ALTER TABLE t " + clauses, "d", true).edits;
-  const auto edited = edits ? ApplyColumnEdits({{}, {{"id", "integer"}, {"a", "text"}, {"b", "text"}}, {0}}, *edits) : std::nullopt;
+  const auto edited =
+      edits ? ApplyColumnEdits({{}, {{"id", "integer"}, {"a", "text"}, {"b", "text"}}, {0}}, *edits) : std::nullopt;
   if (!edited) return "copy";
   std::string text;
   for (const capture::SourceColumn& column : edited->table.columns) {
@@ -73,9 +74,10 @@ TEST(ColumnEdits, GiveEachColumnItsOriginOrItsFirstValue) {
 }
 
 TEST(ColumnEdits, LeaveToACopyWhatTheTextDoesNotTell) {
-  for (const char* clause : {"DROP id", "DROP PRIMARY KEY", "DROP PARTITION p", "ADD c timestamp", "ADD c int AUTO_INCREMENT",
-                             "ADD c date DEFAULT now()", "ADD c int DEFAULT 0x10", "ADD c decimal(3,1) DEFAULT 1.25", "ADD c int DEFAULT b'1'",
-                             "ADD c text DEFAULT 'a\\n'", "MODIFY a varchar(1)", "ADD c int, CONVERT TO CHARACTER SET ascii"})
+  for (const char* clause :
+       {"DROP id", "DROP PRIMARY KEY", "DROP PARTITION p", "ADD c timestamp", "ADD c int AUTO_INCREMENT",
+        "ADD c date DEFAULT now()", "ADD c int DEFAULT 0x10", "ADD c decimal(3,1) DEFAULT 1.25", "ADD c int DEFAULT b'1'",
+        "ADD c text DEFAULT 'a\\n'", "MODIFY a varchar(1)", "ADD c int, CONVERT TO CHARACTER SET ascii"})
     EXPECT_EQ(EditedColumns(clause), "copy") << clause;
 }
 
