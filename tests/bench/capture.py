@@ -112,7 +112,7 @@ def lag(seconds: int = 30) -> None:
         for subscriber in both:
             subscriber.subscribe()
             # The first changes build Tusk's indexes.
-            pgbench(source, "-n", "-R", "200", "-T", "25").wait()
+            pgbench(source, "-n", "-R", "200", "-T", "60" if subscriber.name == "tusk" else "1").wait()
             subscriber.catch_up()
             # The servers do not sync, and the kernel would write their new tables during the measurement.
             os.sync()

@@ -15,6 +15,13 @@ namespace {
 // An index has whole rows, on the local disk.
 constexpr uint64_t kMaxIndexedFileBytes = 2ull << 30;
 
+// Numbers and times usually ascend. With keys such as UUIDs, the range of every file has every key.
+bool MayBeScattered(const sql::tables::Metadata& metadata, const sql::warehouse::LookupKey& key) {
+  return std::ranges::any_of(metadata.fields, [&key](const sql::tables::Field& field) {
+    return SqlName(field.name).sql() == key.value && (field.type == "string" || field.type == "binary");
+  });
+}
+
 }  // namespace
 
 KeyIndexes::Table& KeyIndexes::Of(const sql::warehouse::Target& table) {
@@ -38,9 +45,17 @@ uint64_t KeyIndexes::ChosenBytes() const {
   return bytes;
 }
 
+void KeyIndexes::Choose(Table& table, const sql::tables::DataFile& file) {
+  if (table.chosen.contains(file.path) || sql::tables::RowsOf(file) < kPolicy.min_rows) return;
+  if (ChosenBytes() + file.size <= kMaxIndexedFileBytes) table.chosen[file.path] = file.size;
+}
+
 Result<std::string> KeyIndexes::Candidates(sql::warehouse::TemporaryTables& queries, const sql::warehouse::Target& table,
                                            std::vector<sql::warehouse::LookupKey> keys, const std::string& probes) {
   Table& known = Of(table);
+  if (!known.chosen.empty() && MayBeScattered(table.snapshot->metadata, keys.front())) {
+    for (const sql::tables::DataFile& file : table.snapshot->files) Choose(known, file);
+  }
   std::vector<sql::tables::DataFile> indexed, others;
   for (const sql::tables::DataFile& file : table.snapshot->files)
     (known.chosen.contains(file.path) ? indexed : others).push_back(file);
@@ -68,7 +83,7 @@ Status KeyIndexes::NoteFoundRows(sql::warehouse::Context& context, const sql::wa
   TUSK_ASSIGN(const auto urls, sql::warehouse::ReadAllRows(context, "SELECT DISTINCT tusk_file FROM " + found));
   for (const auto& url : urls) {
     const sql::tables::DataFile* const file = by_url[url.at(0).value_or("")];
-    if (file != nullptr && ChosenBytes() + file->size <= kMaxIndexedFileBytes) known.chosen[file->path] = file->size;
+    if (file != nullptr) Choose(known, *file);
   }
   return OkStatus();
 }

@@ -1,6 +1,7 @@
 // Decides which files of a subscription's tables get an index from key to row (sqlgateway/execution/warehouse/row_lookup.h).
 //
-// These are the large files in which a row has changed. The engine skips most others by the range of their keys.
+// These are the large files in which a row has changed. The engine skips most others by the range of their keys, and where it
+// cannot, they get an index too.
 // Errors: SQL errors. Thread: one. Owner: it outlives the batches, but not the engine.
 #pragma once
 
@@ -33,6 +34,7 @@ class KeyIndexes {
 
   Table& Of(const sql::warehouse::Target& table);
   uint64_t ChosenBytes() const;
+  void Choose(Table& table, const sql::tables::DataFile& file);
 
   // Both are by the table's directory.
   std::map<std::string, Table> tables_;
