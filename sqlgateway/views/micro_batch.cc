@@ -21,8 +21,11 @@ Status MicroBatch::Recompute() {
     TUSK_TRY(ReplaceRows(queries_.context(), *state_, stored));
     TUSK_ASSIGN(rows, ResultOfState(queries_, plan_, state, position_.watermark_us));
   }
-  TUSK_ASSIGN(const std::string select, queries_.StoredForm(rows, view_));
-  return ReplaceRows(queries_.context(), view_, select);
+  TUSK_ASSIGN(const dialect::Query query, queries_.QueryForTable(rows));
+  TUSK_ASSIGN(const warehouse::Target view, WithResultTypes(queries_.context().engine, view_, query));
+  if (view.snapshot->metadata != view_.snapshot->metadata)
+    warehouse::ChangeMetadata(queries_.context(), view_, view.snapshot->metadata, "REFRESH");
+  return ReplaceRows(queries_.context(), view, warehouse::FittedRows(view, query.sql));
 }
 
 Status MicroBatch::ApplyChanges() {

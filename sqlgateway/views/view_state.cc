@@ -7,6 +7,8 @@
 #include "common/base/try.h"
 #include "common/text/delimited.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
+#include "sqlgateway/execution/warehouse/table_properties.h"
+#include "sqlgateway/language/dialect/result_columns.h"
 #include "sqlgateway/views/query_shape.h"
 
 namespace tusk::sql::views {
@@ -153,6 +155,25 @@ Result<dialect::Query> QueryOfAllRows(ViewQueries& queries, const ViewPlan& plan
   TUSK_ASSIGN(const Watermark watermark, AdvanceWatermark(queries, plan, std::nullopt));
   TUSK_ASSIGN(Relation result, ResultOfState(queries, plan, std::move(state), watermark));
   return queries.QueryForTable(std::move(result));
+}
+
+Result<warehouse::Target> WithResultTypes(engine::Engine& engine, const warehouse::Target& view, const dialect::Query& query) {
+  namespace property = warehouse::field_property;
+  auto retyped = std::make_shared<tables::Snapshot>(*view.snapshot);
+  std::vector<tables::Field>& fields = retyped->metadata.fields;
+  if (!query.columns || query.columns->columns.size() != fields.size()) return view;
+  for (size_t i = 0; i < fields.size(); ++i) {
+    const types::Type &type = query.columns->columns[i].type, stored = warehouse::ColumnType(fields[i]);
+    if (type.user || warehouse::UserTypeOf(fields[i]) || stored.Is(types::oid::kText)) continue;
+    TUSK_ASSIGN(const dialect::ColumnDefinition definition, analyzer::ColumnDefinitionOf(fields[i].name, type));
+    TUSK_ASSIGN(tables::Field wanted, FieldOfState(engine, fields[i].name, definition.type));
+    warehouse::SetFieldProperty(property::kTypeName, definition.type_name, &wanted);
+    if (types::TypeText(warehouse::ColumnType(wanted)) == types::TypeText(stored)) continue;
+    fields[i].type = wanted.type;
+    for (const auto name : {property::kType, property::kTypeName, property::kKeepsScale})
+      warehouse::SetFieldProperty(name, warehouse::FieldProperty(wanted, name), &fields[i]);
+  }
+  return warehouse::Target{view.relation, std::move(retyped)};
 }
 
 }  // namespace tusk::sql::views

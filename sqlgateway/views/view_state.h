@@ -40,4 +40,8 @@ Result<Relation> ResultOfState(ViewQueries& queries, const ViewPlan& plan, Relat
 // Returns all rows of the view, for the relations that PlanView has bound.
 Result<dialect::Query> QueryOfAllRows(ViewQueries& queries, const ViewPlan& plan);
 
+// A subscription can change the types of a materialized view's inputs, and the view's columns would then round. Returns the view
+// with the types of its query, for writing rows that replace all others.
+Result<warehouse::Target> WithResultTypes(engine::Engine& engine, const warehouse::Target& view, const dialect::Query& query);
+
 }  // namespace tusk::sql::views

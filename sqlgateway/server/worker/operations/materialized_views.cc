@@ -86,15 +86,21 @@ Status Refresh(Work& work, const dialect::RefreshMaterializedView& refresh) {
   if (refresh.concurrently && !view->populated)
     return Refuse(sqlstate::kNotSupported, "CONCURRENTLY cannot be used when the materialized view is not populated");
   warehouse::Written written;
+  const auto write = [&](const dialect::Query& query) -> Status {
+    TUSK_ASSIGN(const warehouse::Target retyped, views::WithResultTypes(work.engine, target, query));
+    metadata.fields = retyped.snapshot->metadata.fields;
+    TUSK_ASSIGN(written, WriteQueryResult(work, retyped, query));
+    return OkStatus();
+  };
   TUSK_ASSIGN(const std::optional<views::ViewOptions> continuous, views::ViewOptionsOf(metadata));
   if (refresh.with_data && continuous) {
     TUSK_ASSIGN(const dialect::Query query, StartGeneration(work, relation.folder, *continuous, &metadata));
-    TUSK_ASSIGN(written, WriteQueryResult(work, target, query));
+    TUSK_TRY(write(query));
   } else if (refresh.with_data) {
     const ScopedSearchPath path(work, warehouse::PathOfStoredQuery(relation, view->search_path));
     // The values are those that CREATE TABLE AS would store.
     TUSK_ASSIGN(const analyzer::Analyzed analyzed, warehouse::AnalyzeText(work, "CREATE TABLE refreshed AS " + view->text));
-    TUSK_ASSIGN(written, WriteQueryResult(work, target, std::get<dialect::CreateTable>(analyzed.statement.body).source.value()));
+    TUSK_TRY(write(std::get<dialect::CreateTable>(analyzed.statement.body).source.value()));
   }
   if (continuous && work.transaction.Find(relation.folder) == nullptr) {
     // The view's job has gone on committing. Its rows are replaced as well, or a busy view could never be refreshed.
@@ -105,7 +111,8 @@ Status Refresh(Work& work, const dialect::RefreshMaterializedView& refresh) {
   for (const tables::DataFile& file : target.snapshot->files) removed.push_back(file.path);
   // Two refreshes of an empty view have no file in common, and must conflict nevertheless.
   warehouse::AddChange(work, target, std::move(written), std::move(removed), "REFRESH", true);
-  if (std::exchange(view->populated, refresh.with_data) == refresh.with_data && !continuous) return OkStatus();
+  if (view->populated == refresh.with_data && !continuous && metadata == target.snapshot->metadata) return OkStatus();
+  view->populated = refresh.with_data;
   warehouse::PutMaterializedView(*view, &metadata);
   warehouse::ChangeMetadata(work, target, std::move(metadata), "REFRESH");
   return OkStatus();
