@@ -1,6 +1,7 @@
 #include "ingest/databases/binlog/column_edits.h"
 
 #include <algorithm>
+#include <set>
 
 #include "common/text/ascii.h"
 #include "ingest/databases/drivers/type_mapping.h"
@@ -123,7 +124,7 @@ bool ReadColumnEdit(Tokens& in, ColumnEdit& edit) {
     return ReadColumnDefinition(in, edit) && !edit.labels.empty() && !edit.after;
   }
   if (!in.Skip({"ALTER"}) || !AtColumnName(in)) return false;
-  in.Take();
+  edit.old_name = in.Take();
   return in.Skip({"SET", "DROP"}) && in.At({"DEFAULT"});
 }
 
@@ -146,11 +147,14 @@ std::optional<size_t> FindColumn(const std::vector<capture::SourceColumn>& colum
 std::optional<EditedTable> ApplyColumnEdits(const capture::SourceTable& table, const std::vector<ColumnEdit>& edits) {
   EditedTable edited{.table = capture::WithPlacesAsIds(table)};
   std::vector<capture::SourceColumn>& columns = edited.table.columns;
+  std::set<size_t> named;
   for (const ColumnEdit& edit : edits) {
-    if (edit.kind == EditKind::kNone || edit.kind == EditKind::kAdd) continue;
+    if (edit.old_name.empty()) continue;
     const std::optional<size_t> place = FindColumn(table.columns, edit.old_name);
     if (!place || (edit.kind == EditKind::kRelabel && columns[*place].type != edit.type)) return std::nullopt;
-    columns[*place].name = edit.name;
+    // MariaDB applies a further clause for a name to the column that the statement adds.
+    if (!named.insert(*place).second) return std::nullopt;
+    if (edit.kind != EditKind::kNone) columns[*place].name = edit.name;
   }
   std::erase_if(columns, [](const capture::SourceColumn& column) { return column.name.empty(); });
   for (const ColumnEdit& edit : edits) {

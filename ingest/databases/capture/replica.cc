@@ -59,7 +59,8 @@ Status CheckOwnColumnNames(const tables::Metadata& metadata) {
   if (reserved == nullptr) return OkStatus();
   return sql::Refuse(sql::sqlstate::kDuplicateColumn,
                      "the subscription needs the name of column \"" + reserved->name + "\" itself",
-                     "Rename the column at the source, or leave it out of the publication.");
+                     "Rename the column at the source, or leave it out of a PostgreSQL publication, and run ALTER SUBSCRIPTION "
+                     "... REFRESH PUBLICATION.");
 }
 
 }  // namespace

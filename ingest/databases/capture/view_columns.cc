@@ -12,6 +12,8 @@ namespace warehouse = sql::warehouse;
 
 namespace {
 
+constexpr const char* kDroppedPrefix = "dropped ";
+
 Status StoreQuery(warehouse::Context& context, const warehouse::Dependent& dependent, const std::string& text) {
   size_t index = 0;
   const auto replace = [&](warehouse::StoredText* stored) {
@@ -44,7 +46,8 @@ ColumnNames::ColumnNames(const sql::tables::Metadata& committed) {
 
 void ColumnNames::Rename(const std::map<std::string, std::string>& new_names) {
   for (std::string& name : current_) {
-    if (new_names.contains(name)) name = new_names.at(name);
+    // A later column with the name of a dropped one is another column.
+    name = new_names.contains(name) ? new_names.at(name) : name.starts_with(kDroppedPrefix) ? name : kDroppedPrefix + name;
   }
 }
 

@@ -184,7 +184,8 @@ class Binlog(BinlogCase):
         self.assert_same("t")
         self.assert_never_copied("t")
         self.assertEqual(self.rows("SELECT n FROM t_history ORDER BY valid_from"), [str(n) for n in range(len(changes) + 1)])
-        for change in "MODIFY m enum('B')", "ADD e enum('x') DEFAULT 'X'", "ADD r int DEFAULT 1.5", "ADD b varchar(9) DEFAULT 'a' 'b'", "ADD twice int AS (2 * n)":
+        with_default = [] if IS_MYSQL else ["ADD x int, ALTER x SET DEFAULT 2"]
+        for change in *with_default, "MODIFY m enum('B')", "ADD e enum('x') DEFAULT 'X'", "ADD r int DEFAULT 1.5", "ADD b varchar(9) DEFAULT 'a' 'b'", "ADD twice int AS (2 * n)":
             self.write(f"ALTER TABLE t {change}")
             self.assert_same("t")
 

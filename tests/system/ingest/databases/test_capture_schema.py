@@ -48,7 +48,7 @@ class Schema(CaptureCase):
             self.assertEqual(self.tusk("TABLE plain"), [(number, 2, 3)])
             wait_until(lambda number=number: self.tusk("TABLE live") == [(number, 2)], change, 60)
         self.assertEqual(self.tusk("SELECT b, a FROM t_history WHERE id = 1"), [(2, 3)])
-        self.source("ALTER TABLE t DROP a, ADD d int")
+        self.source("ALTER TABLE t DROP a, ADD a int")
         self.assert_follows("t")
         self.assertRaisesRegex(psycopg.Error, 'does not (exist|have a column)', self.tusk, "TABLE plain")
 
@@ -89,15 +89,17 @@ class Schema(CaptureCase):
     def test_a_plain_numeric_gets_the_digits_that_it_needs(self):
         self.source("CREATE TABLE t (id int PRIMARY KEY, a numeric, b numeric); INSERT INTO t VALUES (1, 1 / 3.0, 1.50)")
         self.subscribe(", history")
-        self.tusk("CREATE VIEW plain AS SELECT id, b FROM t; CREATE MATERIALIZED VIEW live WITH (refresh = 'continuous') AS SELECT count(b) FROM t")
+        self.tusk("CREATE VIEW plain AS SELECT id, b FROM t; CREATE MATERIALIZED VIEW live WITH (refresh = 'continuous') AS SELECT id, b FROM t")
+        self.tusk("CREATE MATERIALIZED VIEW kept AS SELECT id, b FROM t")
         self.addCleanup(self.tusk, "DROP MATERIALIZED VIEW live")
         for change in ("INSERT INTO t VALUES (2, 1e-30, -1e30)", "ALTER TABLE t RENAME a TO c", "UPDATE t SET b = b / 7e15, c = c / 7", "ALTER TABLE t DROP c"):
             self.source(change)
             self.catch_up()
             self.assertEqual(self.tusk("TABLE t ORDER BY b"), self.source("TABLE t ORDER BY b"), self.table_status("t"))
-            for query in "TABLE plain", "SELECT id, b FROM t_history WHERE valid_to IS NULL":
+            wait_until(lambda: self.tusk("TABLE live ORDER BY id") == self.source("SELECT id, b FROM t ORDER BY id"), change, 60)
+            self.tusk("REFRESH MATERIALIZED VIEW kept")
+            for query in "TABLE plain", "TABLE kept", "SELECT id, b FROM t_history WHERE valid_to IS NULL":
                 self.assertEqual(self.tusk(f"{query} ORDER BY id"), self.source("SELECT id, b FROM t ORDER BY id"))
-        wait_until(lambda: self.tusk("TABLE live") == [(2,)], "the view", 60)
         self.source("UPDATE t SET b = 1e-1000")
         self.assertRegex(self.await_stop("t"), "1000 digits.*text_columns")
 

@@ -75,9 +75,10 @@ TEST(ColumnEdits, GiveEachColumnItsOriginOrItsFirstValue) {
 
 TEST(ColumnEdits, LeaveToACopyWhatTheTextDoesNotTell) {
   for (const char* clause :
-       {"DROP id", "DROP PRIMARY KEY", "DROP PARTITION p", "ADD c timestamp", "ADD c int AUTO_INCREMENT",
-        "ADD c date DEFAULT now()", "ADD c int DEFAULT 0x10", "ADD c decimal(3,1) DEFAULT 1.25", "ADD c int DEFAULT b'1'",
-        "ADD c text DEFAULT 'a\\n'", "MODIFY a varchar(1)", "ADD c int, CONVERT TO CHARACTER SET ascii"})
+       {"DROP id", "ADD c int, ALTER c SET DEFAULT 2", "DROP a, ADD a int DEFAULT 1, ALTER a DROP DEFAULT", "DROP PRIMARY KEY",
+        "DROP PARTITION p", "ADD c timestamp", "ADD c int AUTO_INCREMENT", "ADD c date DEFAULT now()", "ADD c int DEFAULT 0x10",
+        "ADD c decimal(3,1) DEFAULT 1.25", "ADD c int DEFAULT b'1'", "ADD c text DEFAULT 'a\\n'", "MODIFY a varchar(1)",
+        "ADD c int, CONVERT TO CHARACTER SET ascii"})
     EXPECT_EQ(EditedColumns(clause), "copy") << clause;
 }
 
