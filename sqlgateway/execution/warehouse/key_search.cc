@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "sqlgateway/execution/warehouse/data_files.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
 
 namespace tusk::sql::warehouse {

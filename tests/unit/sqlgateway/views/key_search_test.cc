@@ -33,7 +33,7 @@ TEST_F(KeySearch, FindsDuplicatesButNoRowThatAnotherWriterHasDeleted) {
       tables_.warehouse().WriteCsv({"", "t"}, {"id"}, "task", [&csv] { return std::exchange(csv, {}); }).value();
   const auto committed = tables_.warehouse().Commit(
       {{.folder = tables_.FolderOf("t"), .base = tables_.Newest("t"), .added = written.files, .removed = {}}}, "job");
-  EXPECT_EQ(FromStatus(committed.status()).code, "23505");
+  EXPECT_TRUE(committed.status().message().starts_with("duplicate key value")) << committed.status();
 }
 
 TEST_F(KeySearch, FindsTheRowsThatUpsertsReplace) {
