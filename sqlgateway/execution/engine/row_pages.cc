@@ -48,6 +48,11 @@ void RowPages::Finish() {
   if (std::fflush(file_) != 0) FailAtPageFile();
 }
 
+void RowPages::Prefetch(size_t number) const {
+  const auto bytes = static_cast<off_t>(offsets_.at(number + 1) - offsets_[number]);
+  (void)::posix_fadvise(::fileno(file_), static_cast<off_t>(offsets_[number]), bytes, POSIX_FADV_WILLNEED);
+}
+
 void RowPages::Read(size_t number, duckdb::DataChunk& page) const {
   std::vector<duckdb::data_t> bytes(offsets_.at(number + 1) - offsets_[number]);
   if (::pread(::fileno(file_), bytes.data(), bytes.size(), static_cast<off_t>(offsets_[number])) != std::ssize(bytes))

@@ -22,6 +22,8 @@ class RowPages {
   void Append(const duckdb::DataChunk& page);
   // It must be called before Read.
   void Finish();
+  // Lets the disk read several pages at a time, if they have left the page cache.
+  void Prefetch(size_t number) const;
   void Read(size_t number, duckdb::DataChunk& page) const;
 
  private:

@@ -55,6 +55,10 @@ class SortedRows final : public RowIndex {
     std::vector<uint64_t> likely(hashes.begin(), hashes.end());
     std::erase_if(likely, [this](uint64_t hash) { return !filter_.MayHave(hash); });
     if (likely.empty()) return OkStatus();
+    for (const uint64_t hash : likely) {
+      if (!pages_ || hash > last_hashes_.back()) break;
+      pages_->Prefetch(static_cast<size_t>(std::ranges::lower_bound(last_hashes_, hash) - last_hashes_.begin()));
+    }
     const auto copy = [&] {
       duckdb::Appender appender(connection_, duckdb::Identifier("temp"), duckdb::Identifier("main"), duckdb::Identifier(table));
       AppendMatches(likely, hidden, appender);
