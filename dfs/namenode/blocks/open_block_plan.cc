@@ -104,6 +104,11 @@ OpenBlockPlan PlanOpenBlock(const OpenBlockView& view, Duration waited, size_t a
   // Without a spare node an interruption would only make Hadoop's client give up.
   if (waited < kGraceAfterFailure || view.nodes_in_service <= tally.in_service) return {};
   if (!HasPipelineStopped(view)) return PlanInterruption(view, waited);
+  // When a node in the middle fails, only those after it lose their writer. An idle writer must still be told, or it would never
+  // learn of the copies, and would fail once its own nodes are gone.
+  if (NewestReplicas(view).front().replica.has_writer && waited < kGraceForLeavingNode) {
+    if (const OpenBlockPlan plan = PlanInterruption(view, waited); plan.step != OpenBlockPlan::Step::kNone) return plan;
+  }
   return PlanOpenCopy(view, std::min(tally.Wanted(view.replication), view.nodes_in_service - tally.in_service), attempt);
 }
 

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import maven
 import selection
-from apache_hadoop import client_libraries
+from apache_hadoop import client_libraries, write_configuration
 from local_cluster import BIN, LocalCluster
 from waiting import WaitTimeout, wait_until
 
@@ -39,6 +39,7 @@ class OpenFiles(unittest.TestCase):
 
     def java_writer(self, name):
         class_path = maven.compiled(client_libraries(), Path(__file__).with_name("SyncingWriter.java"))
+        class_path = f"{write_configuration(self.cluster.scratch / 'hadoop', {})}:{class_path}"
         address = f"hdfs://{self.cluster.setting('dfs.namenode_address')}/open/{name}/file"
         self.synced[name] = self.cluster.scratch / f"{name}.synced"
         with self.synced[name].open("w") as output:

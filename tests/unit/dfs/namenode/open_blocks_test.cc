@@ -74,6 +74,20 @@ TEST_F(OpenBlockCare, AsksTheWriterToReplaceADeadNodeAndThenInterruptsIt) {
   EXPECT_EQ(NextOrder().command.kind, NodeCommand::Kind::kInterrupt) << "a block that can still grow is never copied";
 }
 
+TEST_F(OpenBlockCare, InterruptsAnIdleWriterWhoseMiddleNodeHasDiedBeforeItCopies) {
+  ReplicaOn(pipeline[2]).has_writer = false;
+  DeclareDead(pipeline[1]);
+  const Ordered order = NextOrder();
+  EXPECT_EQ(order.primary, pipeline[0]);
+  EXPECT_EQ(order.command.kind, NodeCommand::Kind::kInterrupt);
+  EXPECT_EQ(order.command.blamed, DataNodeId(pipeline[1]));
+  ReplicaOn(pipeline[0]).has_writer = false;
+  Ordered next = NextOrder();
+  // One round of probes may have begun before the interruption.
+  if (next.command.kind == NodeCommand::Kind::kInterrupt) next = NextOrder();
+  EXPECT_EQ(next.command.kind, NodeCommand::Kind::kTransfer);
+}
+
 TEST_F(OpenBlockCare, CopiesTheLongestReplicaOfAStoppedPipeline) {
   ReplicaOn(pipeline[1]) = {{block.id, block.generation, 80}, 80, false};
   DeclareDead(pipeline[0]);
