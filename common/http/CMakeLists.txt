@@ -1,7 +1,7 @@
 # Boost.JSON compiled once, apart from the server: command-line tools print JSON without linking Beast.
 tusk_library(common_json SOURCES json.cc)
 # The client is apart from the server too, because every job binary links it.
-tusk_library(common_http_client SOURCES client_message.cc http_client.cc https_client.cc
+tusk_library(common_http_client SOURCES client_message.cc http_client.cc https_client.cc tls_socket.cc
   DEPS tusk::common_base tusk::common_net tusk::common_trace OpenSSL::SSL)
 tusk_library(common_http
   SOURCES common_pages.cc daemon_pages.cc http_server.cc login.cc monitoring_targets.cc origin.cc page_files.cc page_frame.cc session.cc

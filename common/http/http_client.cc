@@ -38,6 +38,12 @@ Result<ClientConnection> ClientConnection::Open(const net::Endpoint& server, con
   return ClientConnection(std::move(socket), server.ToString(), options, opened);
 }
 
+Result<ClientConnection> ClientConnection::OpenTls(const net::Endpoint& server, Trust trust, const ClientOptions& options) {
+  ClientConnection connection(net::Socket(), server.ToString(), options, Clock::System().Now());
+  TUSK_ASSIGN(connection.tls_, TlsSocket::Connect(server, std::move(trust), options.connect_timeout, options.idle_timeout));
+  return connection;
+}
+
 Result<ClientResponse> ClientConnection::Send(ClientRequest request, const BodyConsumer& consumer) {
   TUSK_TRY(WriteRequest(request));
   return ReadResponse(request, consumer);
@@ -53,7 +59,11 @@ Result<ClientResponse> ClientConnection::Upload(ClientRequest request, const Bod
     const auto size_bytes = static_cast<size_t>(std::snprintf(size.data(), size.size(), "%zx\r\n", bytes.size()));
     std::array<iovec, 3> parts{
         {{size.data(), size_bytes}, {const_cast<std::byte*>(bytes.data()), bytes.size()}, {line_end.data(), line_end.size()}}};
-    return written = socket_.WriteFully(parts);
+    if (!tls_) written = socket_.WriteFully(parts);
+    for (const iovec& part : parts) {
+      if (tls_ && written.ok()) written = tls_->Write({static_cast<const char*>(part.iov_base), part.iov_len});
+    }
+    return written;
   };
   // An empty chunk ends the body.
   Status produced = producer([&](std::span<const std::byte> bytes) { return bytes.empty() ? OkStatus() : write_chunk(bytes); });
@@ -72,7 +82,7 @@ Status ClientConnection::WriteRequest(ClientRequest& request) {
   }
   TUSK_ASSIGN(const std::string bytes, SerializeRequest(request, host_));
   TUSK_TRY(ArmTimeout(request));
-  return socket_.WriteFully(std::as_bytes(std::span(bytes)));
+  return tls_ ? tls_->Write(bytes) : socket_.WriteFully(std::as_bytes(std::span(bytes)));
 }
 
 Result<ClientResponse> ClientConnection::ReadResponse(const ClientRequest& request, const BodyConsumer& consumer) {
@@ -81,22 +91,25 @@ Result<ClientResponse> ClientConnection::ReadResponse(const ClientRequest& reque
   ClientResponse& response = parser.response();
   while (!parser.done()) {
     TUSK_TRY(ArmTimeout(request));
-    TUSK_ASSIGN(const size_t got, socket_.ReadSome(std::as_writable_bytes(std::span(buffer_))));
+    TUSK_ASSIGN(const size_t got, tls_ ? tls_->Read(buffer_) : socket_.ReadSome(std::as_writable_bytes(std::span(buffer_))));
     const Status parsed = got == 0 ? parser.Finish() : parser.Add({buffer_.data(), got});
     if (!parsed.ok() && options_.only_status_matters && response.status >= kFirstFinalStatus)
       return ClientResponse{response.status, {}};
-    if (!parsed.ok()) return parsed.WithContext("http://" + host_ + request.target);
+    // The query can hold a token.
+    if (!parsed.ok())
+      return parsed.WithContext((tls_ ? "https://" : "http://") + host_ + request.target.substr(0, request.target.find('?')));
     if (consumer && !response.body.empty() && (!options_.streams_only_success || response.status / 100 == 2)) {
       const bool wants_more = consumer(response.body);
       response.body.clear();
       if (!wants_more) return std::move(response);
     }
   }
-  if (!request.keep_alive) AwaitClose();
+  if (!request.keep_alive && !tls_) AwaitClose();
   return std::move(response);
 }
 
 Status ClientConnection::ArmTimeout(const ClientRequest& request) {
+  if (tls_) return OkStatus();
   if (!options_.total_timeout) return socket_.SetTimeout(options_.idle_timeout);
   const auto left = std::chrono::ceil<std::chrono::milliseconds>(opened_ + *options_.total_timeout - Clock::System().Now());
   if (left.count() > 0) return socket_.SetTimeout(std::min(left, options_.idle_timeout));

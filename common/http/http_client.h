@@ -16,6 +16,7 @@
 #include "common/base/clock.h"
 #include "common/base/result.h"
 #include "common/http/client_message.h"
+#include "common/http/tls_socket.h"
 #include "common/net/endpoint.h"
 #include "common/net/socket.h"
 
@@ -54,6 +55,8 @@ class ClientConnection {
   using BodyProducer = std::function<Status(const std::function<Status(std::span<const std::byte>)>&)>;
 
   static Result<ClientConnection> Open(const net::Endpoint& server, const ClientOptions& options);
+  // HTTPS to a server outside the cluster. The options must have no total timeout.
+  static Result<ClientConnection> OpenTls(const net::Endpoint& server, Trust trust, const ClientOptions& options);
 
   // With a consumer, the body is passed to it and not returned. If the consumer stops early, the connection is of no more use.
   Result<ClientResponse> Send(ClientRequest request, const BodyConsumer& consumer = {});
@@ -70,6 +73,7 @@ class ClientConnection {
   void AwaitClose();
 
   net::Socket socket_;
+  std::unique_ptr<TlsSocket> tls_;  // It takes the place of the socket.
   std::string host_;
   ClientOptions options_;
   TimePoint opened_;

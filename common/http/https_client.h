@@ -10,7 +10,7 @@
 #include <string>
 
 #include "common/http/http_client.h"
-#include "common/net/tls.h"
+#include "common/http/tls_socket.h"
 
 namespace tusk::http {
 
@@ -31,15 +31,11 @@ class HttpsClient {
       : server_(std::move(server)), context_(std::move(context)), options_(options) {}
   Status Connect();
   Result<ClientResponse> Exchange(std::string_view request, bool is_head_request);
-  // Repeats a step of TLS until it has moved bytes, and returns their number, or 0 if the connection has ended.
-  Result<size_t> Drive(const std::function<net::TlsStream::Step()>& step);
-  Status Ended(const std::string& during) const;
 
   const net::Endpoint server_;
   const std::shared_ptr<const net::TlsContext> context_;
   const ClientOptions options_;
-  net::Socket socket_;
-  std::unique_ptr<net::TlsStream> tls_;
+  std::unique_ptr<TlsSocket> tls_;
 };
 
 }  // namespace tusk::http
