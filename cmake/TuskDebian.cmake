@@ -31,7 +31,7 @@ set(CPACK_DEBIAN_TUSK_PACKAGE_REPLACES "tusk-dev (<< 0.2.0)")
 set(CPACK_DEBIAN_TUSK_PACKAGE_BREAKS "tusk-dev (<< 0.2.0)")
 # Loaded if they are there (common/net/gcm.h, sqlgateway/learning/xgboost.h). Since Debian 13, tzdata lacks names such as US/Pacific.
 set(CPACK_DEBIAN_TUSK_PACKAGE_RECOMMENDS "libgcrypt20, libipsec-mb1, libxgboost0, tzdata-legacy")
-set(CPACK_DEBIAN_TUSK_PACKAGE_SUGGESTS "fuse3, libpq5, python3, tusk-dev, tusk-hadoop, tusk-monitoring")
+set(CPACK_DEBIAN_TUSK_PACKAGE_SUGGESTS "fuse3, libgssapi-krb5-2, libldap-2.5-0 | libldap2, libpq5, python3, tusk-dev, tusk-hadoop, tusk-monitoring")
 set(CPACK_DEBIAN_TUSK_PACKAGE_CONTROL_EXTRA ${debian}/postinst ${debian}/prerm ${debian}/postrm ${debian}/conffiles ${debian}/shlibs ${debian}/triggers)
 set(CPACK_DEBIAN_TUSK_DESCRIPTION "distributed file system, MapReduce, streams, SQL and coordination
 One program with the daemons and the commands of a cluster. It does what

@@ -119,6 +119,8 @@ Status HttpServer::Start(const net::Endpoint& local) {
   if (const auto* const security = net::WireSecurity::InUse(); security != nullptr && security->self().daemon()) {
     TUSK_ASSIGN(impl_->shared.tls, security->ForPages());
     impl_->shared.secret = security->secret();
+    constexpr size_t kLoginThreads = 8;
+    if (ExternalLogin::InUse() != nullptr) impl_->shared.logins.emplace(kLoginThreads);
   }
   impl_->port = listening.port;
   impl_->started = true;
@@ -149,6 +151,7 @@ void HttpServer::Stop() {
     closed.set_value();
   });
   closed.get_future().wait();
+  if (impl_->shared.logins) impl_->shared.logins->join();
   impl_->shared.handlers->join();
   impl_->shared.streams->join();
   impl_->work.reset();

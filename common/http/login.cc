@@ -8,7 +8,12 @@
 namespace tusk::http {
 namespace {
 
-constexpr size_t kMaxBase64 = 1024;  // a name and a token have a quarter of it
+constexpr size_t kMaxBase64 = 48 << 10;  // A JWT can list many groups.
+// No header from the wire can have a colon in its name.
+constexpr const char* kCredentialExpiry = ":credential-expiry";
+
+// It is never destroyed, because connections may outlive static objects.
+const ExternalLogin* external_login = nullptr;
 
 }  // namespace
 
@@ -33,17 +38,32 @@ std::optional<NameAndPassword> ParseBasic(std::string_view authorization) {
   return NameAndPassword{std::string(plain.substr(0, colon)), std::string(plain.substr(colon + 1))};
 }
 
-std::optional<std::string> LoggedIn(const Request& request, const std::optional<net::WireKey>& secret) {
+std::optional<net::Identity> ValidTokenOf(const Request& request, const std::optional<net::WireKey>& secret) {
   const auto header = request.headers.find("authorization");
   if (header == request.headers.end() || !secret) return std::nullopt;
   const auto given = ParseBasic(header->second);
   if (!given || !net::IsTokenOf(given->name, given->password, *secret)) return std::nullopt;
-  return given->name;
+  return net::ParseToken(given->password)->identity;
 }
 
-Response AskToLogIn() {
-  Response response = Response::Error(401, "log in with your name and, as password, your token; `tusk security token` makes one");
-  response.headers["WWW-Authenticate"] = "Basic realm=\"Tusk\", charset=\"UTF-8\"";
+void SetOwnCredential(Request& request, const net::Identity& identity) {
+  request.user = identity.user;
+  request.headers[kCredentialExpiry] = std::to_string(identity.expires_s);
+}
+
+std::optional<net::Identity> OwnCredentialOf(const Request& request) {
+  const auto expiry = request.headers.find(kCredentialExpiry);
+  if (expiry == request.headers.end()) return std::nullopt;
+  return net::Identity{request.user, std::stoll(expiry->second)};
+}
+
+void ExternalLogin::Use(std::unique_ptr<const ExternalLogin> login) { external_login = login.release(); }
+const ExternalLogin* ExternalLogin::InUse() { return external_login; }
+
+Response AskToLogIn(std::string why) {
+  Response response = Response::Error(401, std::move(why));
+  response.headers[kChallengeHeader] = "Basic realm=\"Tusk\", charset=\"UTF-8\"";
+  if (external_login != nullptr && external_login->negotiates()) response.headers[kChallengeHeader] += "\nNegotiate";
   return response;
 }
 

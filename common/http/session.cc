@@ -18,6 +18,7 @@
 #include "common/net/token_state.h"
 #include "common/net/wire_security.h"
 #include "common/text/ascii.h"
+#include "common/text/delimited.h"
 
 namespace tusk::http {
 namespace {
@@ -28,7 +29,8 @@ namespace bhttp = boost::beast::http;
 using boost::system::error_code;
 using Tcp = asio::ip::tcp;
 
-constexpr uint32_t kHeaderLimit = 64 * 1024;  // as HDFS: a CONCAT names its sources there
+constexpr uint32_t kHeaderLimit = 64 * 1024;       // as HDFS: a CONCAT names its sources there
+constexpr size_t kMaxFieldBytes = UINT16_MAX - 2;  // Beast throws for a longer name or value.
 constexpr auto kWriteTimeout = std::chrono::seconds(60);
 constexpr auto kLingerTimeout = std::chrono::seconds(2);
 constexpr size_t kChunkReadBytes = 64 << 10;
@@ -91,7 +93,12 @@ bhttp::response<Body> HeadOf(const Response& response, bool keep_alive, unsigned
   wire.set(bhttp::field::content_type, OneLine(response.content_type));
   wire.set("X-Content-Type-Options", "nosniff");
   for (const auto& [name, value] : response.headers) {
-    if (IsToken(name) && value.size() <= kHeaderLimit) wire.set(name, OneLine(value));
+    if (!IsToken(name) || value.size() > kMaxFieldBytes) continue;
+    if (name == kChallengeHeader) {
+      for (const std::string_view line : text::SplitNonEmpty(value, "\n")) wire.insert(name, OneLine(std::string(line)));
+    } else {
+      wire.set(name, OneLine(value));
+    }
   }
   wire.keep_alive(keep_alive);
   return wire;
@@ -141,6 +148,7 @@ void Session::ReadRequest() {
   const bool first = !answering_;
   answering_ = streaming_ = head_ = false;
   version_ = 11;
+  login_reply_.clear();
   parser_.reset();
   body_parser_.reset();
   head_parser_.emplace();
@@ -166,7 +174,39 @@ void Session::OnHeader(error_code error) {
   waiting_since_.reset();
   expects_ = beast::iequals(head_parser_->get()[bhttp::field::expect], "100-continue");
   if (!TakeHead()) return Refuse(Response::Error(400, "the address of the page is not valid"));
+  if (BeginExternalLogin()) return;
   if (auto refused = Refusal()) return Refuse(std::move(*refused));
+  OnAdmitted();
+}
+
+bool Session::BeginExternalLogin() {
+  if (!shared_.logins || stream_.tls() == nullptr || proved_ || IsOpenToAll(request_->path)) return false;
+  const ExternalLogin* const login = ExternalLogin::InUse();
+  const ExternalLogin::Work work = login->WorkFor(*request_);
+  if (work == ExternalLogin::Work::kQuick) OnExternalLogin(login->LogIn(*request_));
+  if (work == ExternalLogin::Work::kBlocking && !shared_.stopping) {
+    stream_.expires_never();
+    asio::post(*shared_.logins, [self = shared_from_this(), login] {
+      if (self->shared_.stopping) return;
+      asio::post(self->executor(), [self, outcome = login->LogIn(*self->request_)] { self->OnExternalLogin(outcome); });
+    });
+  }
+  return work != ExternalLogin::Work::kNone;
+}
+
+void Session::OnExternalLogin(ExternalLogin::Outcome outcome) {
+  if (shared_.stopping) return Close();
+  if (outcome.refusal) {
+    ++refused_credentials;
+    return Refuse(std::move(*outcome.refusal));
+  }
+  CHECK(!outcome.user.empty()) << "an empty name would stand for a daemon";
+  request_->user = std::move(outcome.user);
+  login_reply_ = std::move(outcome.reply);
+  OnAdmitted();
+}
+
+void Session::OnAdmitted() {
   Response none;
   const RouteEntry* route = FindRoute(shared_, *request_, &none);
   if (route != nullptr && route->stream) return DispatchStream(route->stream);
@@ -188,13 +228,13 @@ std::optional<Response> Session::Refusal() {
   if (proved_) {
     if (const Status valid = net::CheckNotRevoked(*proved_); !valid.ok())
       return Response::Error(valid.code() == Code::kUnavailable ? 503 : 401, valid.message());
-    request_->user = proved_->user;
+    SetOwnCredential(*request_, *proved_);
     return std::nullopt;
   }
-  const auto user = LoggedIn(*request_, shared_.secret);
-  if (!user && request_->headers.contains("authorization")) ++refused_credentials;
-  if (!user) return AskToLogIn();
-  request_->user = *user;
+  const auto token = ValidTokenOf(*request_, shared_.secret);
+  if (!token && request_->headers.contains("authorization")) ++refused_credentials;
+  if (!token) return AskToLogIn();
+  SetOwnCredential(*request_, *token);
   return std::nullopt;
 }
 
@@ -344,6 +384,7 @@ void Session::ReadPlainPiece(std::span<std::byte> out, std::function<void(Result
 
 void Session::BeginAnswer(Response head, std::optional<uint64_t> length, std::function<void(Status)> then) {
   begun_ = true;
+  if (!login_reply_.empty()) head.headers[kChallengeHeader] = login_reply_;
   // What the peer may still be sending cannot be told from the next request.
   if (!BodyDone()) {
     keep_alive_ = false;
@@ -402,6 +443,7 @@ void Session::Refuse(Response response) {
 void Session::Write(Response response) {
   answering_ = true;
   keep_alive_ = keep_alive_ && !shared_.stopping;
+  if (!login_reply_.empty()) response.headers[kChallengeHeader] = login_reply_;
   wire_ = ToWire(std::move(response), keep_alive_, version_, head_);
   if (shared_.stopping) {
     stream_.expires_after(kLingerTimeout);

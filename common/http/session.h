@@ -17,6 +17,7 @@
 #include <vector>
 
 #include "common/http/http_server.h"
+#include "common/http/login.h"
 #include "common/http/session_stream.h"
 #include "common/net/tls.h"
 #include "common/net/token.h"
@@ -38,6 +39,7 @@ struct Shared {
   std::optional<net::WireKey> secret;          // tokens follow from it
   std::optional<boost::asio::thread_pool> handlers;
   std::optional<boost::asio::thread_pool> streams;
+  std::optional<boost::asio::thread_pool> logins;  // only with an ExternalLogin
   std::atomic<bool> stopping{false};
 };
 
@@ -67,6 +69,9 @@ class Session : public std::enable_shared_from_this<Session> {
   void ReadRequest();
   void OnHeader(ErrorCode error);
   std::optional<Response> Refusal();
+  bool BeginExternalLogin();
+  void OnExternalLogin(ExternalLogin::Outcome outcome);
+  void OnAdmitted();
   void ReadBody();
   void OnReadError(ErrorCode error);
   bool TakeHead();
@@ -83,6 +88,7 @@ class Session : public std::enable_shared_from_this<Session> {
   std::optional<net::Identity> proved_;  // who the peer is, by certificate or key
   Shared& shared_;
   std::string peer_;
+  std::string login_reply_;
   boost::beast::flat_buffer buffer_;
   std::optional<boost::beast::http::request_parser<boost::beast::http::empty_body>> head_parser_;
   std::optional<boost::beast::http::request_parser<boost::beast::http::string_body>> parser_;       // a body in memory

@@ -6,6 +6,7 @@
 
 #include "common/base/random.h"
 #include "common/base/try.h"
+#include "common/net/cancelled_token.h"
 #include "common/net/token_state.h"
 #include "common/net/wire_security.h"
 #include "common/runtime/worker_pool.h"
@@ -61,7 +62,11 @@ struct TokenRegistry::Impl {
     TUSK_ASSIGN(const net::Identity identity, net::ParseIdentity(id));
     if (identity.daemon()) return InvalidArgument("daemons have no token to revoke; replace the secret instead");
     net::TokenState next = *state;
+    net::DropExpiredCancellations(next, net::SecondsNow());
     next.revoked.insert(net::ToText(identity));
+    // Any user can cancel tokens, and must not keep an administrator from revoking one.
+    if (net::IsCancellation(identity) && next.revoked.size() > net::TokenState::kMaxRevoked / 2)
+      return FailedPrecondition("too many tokens are cancelled; this one stays valid until it expires");
     if (next.revoked.size() > net::TokenState::kMaxRevoked)
       return FailedPrecondition("the list of revoked tokens is full; replace the secret and delete " + file);
     TUSK_TRY(Store(next).WithContext("the token was not revoked"));

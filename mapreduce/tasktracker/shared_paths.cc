@@ -26,10 +26,10 @@ constexpr char kSystemDevicePattern[] = "/dev/{null,zero,full,random,urandom}";
 
 // The settings whose values are paths that no task may open.
 constexpr std::string_view kPrivatePathSettings[] = {
-    "security.secret_file",   "security.certificate_key", "sql.tls_key",      "sql.users_file",
-    "coordination.tls_key",   "coordination.dir",         "dfs.namenode_dir", "dfs.datanode_dir",
-    "dfs.audit_file",         "mapreduce.jobtracker_dir", "log.directory",    "mapreduce.tasktracker_dir",
-    "isolation.private_paths"};
+    "security.secret_file",    "security.certificate_key", "sql.tls_key",      "sql.users_file",
+    "coordination.tls_key",    "coordination.dir",         "dfs.namenode_dir", "dfs.datanode_dir",
+    "dfs.audit_file",          "mapreduce.jobtracker_dir", "log.directory",    "mapreduce.tasktracker_dir",
+    "isolation.private_paths", "login.kerberos_keytab"};
 
 std::vector<std::string> SplitPathList(const std::string& list) {
   std::vector<std::string> paths;

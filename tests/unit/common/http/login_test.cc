@@ -22,6 +22,7 @@ TEST(BasicLogin, OfAnotherKindIsNone) {
     EXPECT_FALSE(ParseBasic(text)) << text;
   }
   EXPECT_FALSE(ParseBasic("Basic " + std::string(4096, 'A')));
+  EXPECT_FALSE(ParseBasic("Basic YWw6" + std::string(48 << 10, 'A')));
 }
 
 TEST(Login, TakesATokenOfThatUserAlone) {
@@ -30,7 +31,7 @@ TEST(Login, TakesATokenOfThatUserAlone) {
   const std::string token = net::ToText(net::Token{ann, net::KeyOf(secret, ann)});
   EXPECT_TRUE(net::IsTokenOf("ann", token, secret));
   EXPECT_FALSE(net::IsTokenOf("bob", token, secret));
-  EXPECT_FALSE(LoggedIn(Request{}, secret));
+  EXPECT_FALSE(ValidTokenOf(Request{}, secret));
 }
 
 TEST(RequestInPlain, IsSentToTheSameAddressWithHttps) {
