@@ -29,6 +29,15 @@ void DiagnoseCertificates(const ClusterFacts& facts, std::vector<Finding>* findi
   }
 }
 
+void DiagnoseKeytabs(const ClusterFacts& facts, std::vector<Finding>* findings) {
+  for (const DaemonFacts& daemon : facts.daemons) {
+    const std::string problem = TextOf(facts.StatusOf(daemon.member.name), "kerberos_problem");
+    if (problem.empty()) continue;
+    findings->push_back({Finding::Severity::kWarning, "keytab", daemon.member.name, "cannot accept all Kerberos tickets", problem,
+                         "klist -k KEYTAB    (on its machine; then add the principal)"});
+  }
+}
+
 void DiagnoseMetadataDisks(const ClusterFacts& facts, std::vector<Finding>* findings) {
   for (const auto& [role, status] : facts.statuses) {
     const bool repeats_active_master = facts.CountOf(role) > 1 && !facts.GroupOf(role).empty();
@@ -59,6 +68,7 @@ void DiagnoseViews(const ClusterFacts& facts, std::vector<Finding>* findings) {
 
 void DiagnoseServices(const ClusterFacts& facts, std::vector<Finding>* findings) {
   DiagnoseCertificates(facts, findings);
+  DiagnoseKeytabs(facts, findings);
   DiagnoseMetadataDisks(facts, findings);
   DiagnoseSqlWorkers(facts, findings);
   DiagnoseViews(facts, findings);

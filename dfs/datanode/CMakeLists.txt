@@ -9,7 +9,9 @@ tusk_batches(failover dfs_datanode_failover SOURCES ${failover_sources})
 tusk_batches(hadoop dfs_datanode_hadoop
   SOURCES
     hadoop/client_reader.cc
+    hadoop/client_stream.cc
     hadoop/client_writer.cc
+    hadoop/data_login.cc
     hadoop/data_port.cc
     hadoop/packet_batch.cc
     hadoop/replica_calls.cc

@@ -58,22 +58,25 @@ uint32_t BlockKeys::newest() const {
   return newest_;
 }
 
+Result<BlockKey> BlockKeys::Find(uint32_t id) const {
+  std::unique_lock lock(mutex_);
+  learnt_.wait_for(lock, kPatienceForExpectedKey, [&] { return keys_.contains(id) || expected_ == 0 || closed_; });
+  if (const auto found = keys_.find(id); found != keys_.end()) return found->second;
+  return Status(Code::kPermissionDenied,
+                newest_ == 0 ? "this DataNode has no keys to verify block tokens yet: it has not registered at the NameNode "
+                               "since it was started; try again"
+                             : "the block token is signed with key " + std::to_string(id) +
+                                   ", which this DataNode does not have; ask the NameNode for the block's locations again");
+}
+
+Result<std::string> BlockKeys::Sign(const BlockToken& token) const {
+  TUSK_ASSIGN(const BlockKey key, Find(token.key));
+  return MintToken(token, key);
+}
+
 Status BlockKeys::Check(std::string_view token, BlockId block, uint8_t modes) const {
   TUSK_ASSIGN(const BlockToken decoded, DecodeToken(token));
-  BlockKey key;
-  {
-    std::unique_lock lock(mutex_);
-    learnt_.wait_for(lock, kPatienceForExpectedKey, [&] { return keys_.contains(decoded.key) || expected_ == 0 || closed_; });
-    const auto found = keys_.find(decoded.key);
-    if (found == keys_.end()) {
-      return Status(Code::kPermissionDenied,
-                    newest_ == 0 ? "this DataNode has no keys to verify block tokens yet: it has not registered at the NameNode "
-                                   "since it was started; try again"
-                                 : "the block token is signed with key " + std::to_string(decoded.key) +
-                                       ", which this DataNode does not have; ask the NameNode for the block's locations again");
-    }
-    key = found->second;
-  }
+  TUSK_ASSIGN(const BlockKey key, Find(decoded.key));
   TUSK_TRY(VerifyToken(token, decoded, key, block, modes, clock_.WallMillis()));
   if (decoded.epoch == 0 || (modes & kReadAccess) != 0 || !fence_) return OkStatus();
   const Status current = fence_(decoded.epoch);

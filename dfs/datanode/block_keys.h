@@ -48,8 +48,12 @@ class BlockKeys {
   void Close();  // nobody waits any more
   // kPermissionDenied unless the token allows one of `modes` (BlockAccess) for the block. kStaleEpoch: see above.
   Status Check(std::string_view token, BlockId block, uint8_t modes) const;
+  // Returns the token as the NameNode would have signed it, for a client that proves to have it without sending it.
+  Result<std::string> Sign(const BlockToken& token) const;
 
  private:
+  Result<BlockKey> Find(uint32_t id) const;
+
   const Clock& clock_;
   std::function<Status(uint64_t)> fence_;
   mutable std::mutex mutex_;

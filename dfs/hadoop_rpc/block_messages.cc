@@ -1,8 +1,36 @@
 #include "dfs/hadoop_rpc/block_messages.h"
 
 #include <charconv>
+#include "dfs/hadoop_rpc/delimited.h"
+#include "dfs/hadoop_rpc/rpc_login.h"
+#include "dfs/protocol/block_token.h"
 
 namespace tusk::dfs::hadoop {
+namespace {
+
+constexpr size_t kBlockSignatureBytes = 32;
+
+// Without logins the kind and the identifier stay empty, as in HDFS without block tokens.
+void FillBlockToken(const std::string& own, proto::Token& out) {
+  out.set_identifier("");
+  out.set_password(own);
+  out.set_kind("");
+  out.set_service("");
+  if (HadoopLogins() == nullptr) return;
+  const auto token = DecodeToken(own);
+  if (!token.ok()) return;  // A listing's blocks have none.
+  proto::BlockTokenSecret secret;
+  secret.set_expiry_date(static_cast<uint64_t>(token->expires_ms));
+  secret.set_key_id(token->key);
+  secret.set_user_id(token->user);
+  secret.set_block_pool_id(std::string(kBlockPool));
+  secret.set_block_id(token->block.value());
+  secret.set_unsigned_token(own.substr(0, own.size() - kBlockSignatureBytes));
+  out.set_identifier(secret.SerializeAsString());
+  out.set_kind("HDFS_BLOCK_TOKEN");
+}
+
+}  // namespace
 
 Block FromProto(const proto::ExtendedBlock& block) {
   return {BlockId(block.block_id()), Generation(block.generation_stamp()), block.num_bytes()};
@@ -57,12 +85,13 @@ void ToProto(const LocatedBlock& block, proto::LocatedBlock& out) {
     out.add_storage_types(ToProto(node.storage));
     out.add_storage_ids("DS-" + std::to_string(node.id.value()));
   }
-  // Java decodes the identifier of a token whose kind it knows, so the kind stays empty, as in HDFS without block tokens.
-  proto::Token& token = *out.mutable_block_token();
-  token.set_identifier("");
-  token.set_password(block.token);
-  token.set_kind("");
-  token.set_service("");
+  FillBlockToken(block.token, *out.mutable_block_token());
+}
+
+Result<BlockToken> BlockTokenOfIdentifier(std::string_view identifier) {
+  proto::BlockTokenSecret secret;
+  if (!ParseWhole(identifier, secret)) return login::Denied("the identifier of the block token cannot be read");
+  return DecodeToken(secret.unsigned_token() + std::string(kBlockSignatureBytes, '\0'));
 }
 
 }  // namespace tusk::dfs::hadoop

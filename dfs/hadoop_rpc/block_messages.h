@@ -9,6 +9,7 @@
 #include <string_view>
 
 #include "dfs/hadoop_rpc/proto/hdfs.pb.h"
+#include "dfs/protocol/block_token.h"
 #include "dfs/protocol/types.h"
 
 namespace tusk::dfs::hadoop {
@@ -30,5 +31,7 @@ proto::StorageType ToProto(StorageType type);
 
 inline const std::string& TokenOf(const proto::Token& token) { return token.password(); }
 void ToProto(const LocatedBlock& block, proto::LocatedBlock& out);
+// What a client claims when it logs in to a DataNode with a block token.
+Result<BlockToken> BlockTokenOfIdentifier(std::string_view identifier);
 
 }  // namespace tusk::dfs::hadoop

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "common/base/byte_codec.h"
+#include "common/base/refused_credentials.h"
 #include "dfs/hadoop_rpc/delimited.h"
 #include "dfs/hadoop_rpc/proto/rpc.pb.h"
 
@@ -21,11 +23,12 @@ constexpr int32_t kNoCallId = -1;
 constexpr int32_t kContextCallId = -3;
 constexpr int32_t kPingCallId = -4;
 constexpr int32_t kSaslCallId = -33;
-constexpr int32_t kSaslSuccess = 0;
+constexpr uint32_t kMaxLoginFrameBytes = 128u << 10;
 constexpr size_t kMaxClientIdBytes = 64;
 constexpr size_t kMaxRpcNameBytes = 1024;
 constexpr size_t kKeptInputBytes = 128u << 10;
 constexpr std::string_view kServerException = "org.apache.hadoop.ipc.RpcServerException";
+constexpr std::string_view kAccessException = "org.apache.hadoop.security.AccessControlException";
 
 // Cuts a field with a varint length off the front of `frame`.
 std::optional<std::string_view> TakeDelimited(std::string_view& frame) {
@@ -73,41 +76,119 @@ RpcCall NoCall() {
   return call;
 }
 
+RpcCall SaslCall() {
+  RpcCall call;
+  call.id = kSaslCallId;
+  return call;
+}
+
 }  // namespace
 
+void RpcSession::Input::Append(std::string_view more) {
+  bytes.erase(0, std::exchange(taken, 0));
+  if (bytes.empty() && bytes.capacity() > kKeptInputBytes) bytes.shrink_to_fit();
+  bytes.append(more);
+}
+
 void RpcSession::Feed(std::string_view bytes) {
-  if (ended()) return;
-  input_.erase(0, std::exchange(taken_, 0));
-  if (input_.empty() && input_.capacity() > kKeptInputBytes) input_.shrink_to_fit();
-  input_.append(bytes);
+  if (!ended()) input_.Append(bytes);
+}
+
+std::optional<std::string_view> RpcSession::CutFrame(Input& input, std::string& out) {
+  const std::string_view rest = input.rest();
+  if (ended() || rest.size() < kLengthBytes) return std::nullopt;
+  const uint32_t length = BigEndian32(rest);
+  const uint32_t limit = secured_ && login() == nullptr ? kMaxLoginFrameBytes : kMaxRpcFrameBytes;
+  if (length > limit) {
+    Fail(NoCall(), ResponseHeader::FATAL_INVALID_RPC_HEADER, kServerException,
+         "the call has " + std::to_string(length) + " bytes; at most " + std::to_string(limit) + " are accepted", out);
+    return std::nullopt;
+  }
+  if (rest.size() < kLengthBytes + length) return std::nullopt;
+  input.taken += kLengthBytes + length;
+  return rest.substr(kLengthBytes, length);
 }
 
 std::optional<RpcCall> RpcSession::Next(std::string& out) {
-  while (!ended()) {
-    const std::string_view rest = std::string_view(input_).substr(taken_);
-    if (rest.size() < (greeted_ ? kLengthBytes : kPreambleBytes)) break;
-    if (!greeted_) {
-      TakePreamble(rest.substr(0, kPreambleBytes), out);
-      continue;
-    }
-    uint32_t length = 0;
-    for (size_t i = 0; i < kLengthBytes; ++i) length = length << 8 | static_cast<uint8_t>(rest[i]);
-    if (length > kMaxRpcFrameBytes) {
-      Fail(NoCall(), ResponseHeader::FATAL_INVALID_RPC_HEADER, kServerException,
-           "the call has " + std::to_string(length) + " bytes; at most " + std::to_string(kMaxRpcFrameBytes) + " are accepted",
-           out);
-      break;
-    }
-    if (rest.size() < kLengthBytes + length) break;
-    taken_ += kLengthBytes + length;
-    if (auto call = TakeFrame(rest.substr(kLengthBytes, length), out)) return call;
+  if (!greeted_ && input_.rest().size() >= kPreambleBytes) TakePreamble(input_.rest().substr(0, kPreambleBytes), out);
+  while (greeted_ && !blocked()) {
+    const auto inner = CutFrame(unwrapped_, out);
+    const auto frame = inner ? inner : CutFrame(input_, out);
+    if (!frame) break;
+    if (auto call = TakeFrame(*frame, inner.has_value(), out)) return call;
   }
   return std::nullopt;
 }
 
+void RpcSession::TakeSasl(const proto::RpcSasl& message, std::string& out) {
+  if (login_->layer() != nullptr && message.state() == proto::RpcSasl::WRAP) {
+    const auto bytes = login_->layer()->Unwrap(message.token());
+    return bytes.ok() ? unwrapped_.Append(*bytes) : FailLogin(bytes.status(), out);
+  }
+  if (!login_->MayBlock(message)) return AnswerSasl(message, out);
+  blocked_step_ = message;
+}
+
+void RpcSession::RunBlockedStep(std::string& out) {
+  if (blocked_step_) AnswerSasl(*blocked_step_, out);
+  blocked_step_.reset();
+}
+
+void RpcSession::AnswerSasl(const proto::RpcSasl& message, std::string& out) {
+  const auto reply = login_->Answer(message);
+  reply.ok() ? AppendResponse(SaslCall(), *reply, out) : FailLogin(reply.status(), out);
+}
+
+void RpcSession::FailLogin(const Status& why, std::string& out) {
+  ++refused_credentials;
+  const bool blames_token = login_->uses_token() && !login_->done() && why.code() != Code::kFailedPrecondition;
+  Fail(SaslCall(), ResponseHeader::FATAL_UNAUTHORIZED, blames_token ? kInvalidTokenException : kAccessException, why.message(),
+       out);
+}
+
+// As in Hadoop, a reply is wrapped whole, whatever buffer the client has announced. Go's client depends on that.
+void RpcSession::Protect(std::string_view reply, std::string& out) {
+  if (!login_ || login_->layer() == nullptr) {
+    out.append(reply);
+    return;
+  }
+  auto wrapped = login_->layer()->Wrap(reply);
+  if (!wrapped.ok()) {
+    failure_ = wrapped.status().message();
+    return AppendFailure(SaslCall(), ResponseHeader::FATAL, ResponseHeader::FATAL_UNAUTHORIZED, kAccessException, failure_, out);
+  }
+  proto::RpcSasl message;
+  message.set_state(proto::RpcSasl::WRAP);
+  message.set_token(*std::move(wrapped));
+  AppendResponse(SaslCall(), message, out);
+}
+
+Status RpcSession::CheckAdmitted(bool was_wrapped) const {
+  if (!secured_) return OkStatus();
+  if (!login_) return login::Denied(std::string(kSecuredRefusal));
+  if (!login_->done()) {
+    return login::Denied(
+        "this Tusk cluster is secured; name a token file (`tusk security token --hadoop`) in HADOOP_TOKEN_FILE_LOCATION, or set "
+        "hadoop.security.authentication to kerberos");
+  }
+  if (!was_wrapped && !login_->takes_plain_requests())
+    return login::Denied(
+        "this client does not protect its requests; it needs `authentication` in the cluster's login.hadoop_protection");
+  TUSK_TRY(context_refusal_);
+  return login::CheckStillValid(login_->login());
+}
+
+// It is the call's own error, because hdfs-native does not show that of a connection.
+void RpcSession::RefuseCall(const RpcCall& call, const Status& why, std::string& out) {
+  std::string reply;
+  AppendError(call, kAccessException, why.message(), reply);
+  Protect(reply, out);
+  failure_ = why.message();
+}
+
 void RpcSession::TakePreamble(std::string_view preamble, std::string& out) {
   greeted_ = true;
-  taken_ += preamble.size();
+  input_.taken += preamble.size();
   const auto version = static_cast<uint8_t>(preamble[kRpcMagic.size()]);
   if (preamble.starts_with(kRpcMagic) && version == kRpcVersion) return;
   Fail(NoCall(), ResponseHeader::FATAL_VERSION_MISMATCH, "org.apache.hadoop.ipc.RPC$VersionMismatch",
@@ -116,7 +197,7 @@ void RpcSession::TakePreamble(std::string_view preamble, std::string& out) {
        out);
 }
 
-std::optional<RpcCall> RpcSession::TakeFrame(std::string_view frame, std::string& out) {
+std::optional<RpcCall> RpcSession::TakeFrame(std::string_view frame, bool was_wrapped, std::string& out) {
   RpcCall call = NoCall();
   const auto malformed = [&](const std::string& what) {
     Fail(call, ResponseHeader::FATAL_INVALID_RPC_HEADER, kServerException, "malformed frame of Hadoop RPC: " + what, out);
@@ -128,17 +209,22 @@ std::optional<RpcCall> RpcSession::TakeFrame(std::string_view frame, std::string
   call.retry_count = header.retry_count();
   call.client_id = std::move(*header.mutable_client_id());
   if (call.id == kPingCallId) return std::nullopt;
+  if (call.id == kSaslCallId && login_) {
+    proto::RpcSasl message;
+    if (was_wrapped || !TakeMessage(frame, message)) return malformed("its message of SASL cannot be read");
+    TakeSasl(message, out);
+    return std::nullopt;
+  }
   // The refusal waits for a frame that the client expects a reply to, because only then do all clients show the message.
-  if (secured_ && call.id != kContextCallId) {
-    // It is the call's own error, because hdfs-native does not show that of a connection.
-    AppendError(call, "org.apache.hadoop.security.AccessControlException", kSecuredRefusal, out);
-    failure_ = kSecuredRefusal;
+  if (Status admitted = CheckAdmitted(was_wrapped); !admitted.ok()) {
+    if (call.id != kContextCallId) RefuseCall(call, admitted, out);
+    context_refusal_ = std::move(admitted);
     return std::nullopt;
   }
   if (call.id == kSaslCallId) {
     // Success without a challenge tells the client that the server has no authentication.
     proto::RpcSasl success;
-    success.set_state(kSaslSuccess);
+    success.set_state(proto::RpcSasl::SUCCESS);
     AppendResponse(call, success, out);
     return std::nullopt;
   }
@@ -148,6 +234,10 @@ std::optional<RpcCall> RpcSession::TakeFrame(std::string_view frame, std::string
     user_ = context.user_info().effective_user();
     if (user_.size() > kMaxRpcNameBytes || user_.find('\0') != std::string::npos) return malformed("the user name is invalid");
     has_context_ = true;
+    if (login_) {
+      context_refusal_ = login_->ActAs(user_);
+      user_ = login_->login().token.user;
+    }
     return std::nullopt;
   }
   if (call.id < 0) return malformed("the call id is " + std::to_string(call.id));
@@ -168,7 +258,9 @@ std::optional<RpcCall> RpcSession::TakeFrame(std::string_view frame, std::string
 }
 
 void RpcSession::Fail(const RpcCall& call, int code, std::string_view exception, std::string message, std::string& out) {
-  AppendFailure(call, ResponseHeader::FATAL, static_cast<ResponseHeader::ErrorCode>(code), exception, message, out);
+  std::string reply;
+  AppendFailure(call, ResponseHeader::FATAL, static_cast<ResponseHeader::ErrorCode>(code), exception, message, reply);
+  Protect(reply, out);
   failure_ = std::move(message);
 }
 

@@ -11,6 +11,7 @@
 
 #include "common/base/try.h"
 #include "common/http/http_server.h"
+#include "common/login/logins.h"
 #include "common/metadata/space_watch.h"
 #include "common/net/own_address.h"
 #include "common/rpc/leader_client.h"
@@ -65,7 +66,7 @@ struct NameNode::Impl {
     TUSK_TRY(member->Open());
     TUSK_TRY(OpenAuditLog());
     hadoop_backend.emplace(BindService(*server, *member, metrics, audit.get()), [this] { return member->core(); });
-    hadoop_server.emplace(*loop, *hadoop_backend);
+    hadoop_server.emplace(*loop, *hadoop_backend, self.host);
     server->HandOver(std::string(hadoop::kRpcMagic),
                      [this](int fd, std::string_view received) { hadoop_server->Adopt(fd, received); });
     ServeNamespaceBackups(*server, *member, *folder, backup_reader);
@@ -197,7 +198,9 @@ struct NameNode::Impl {
     pages.title = "NameNode";
     pages.metrics = &metrics;
     pages.ready = [this] { return Ready(); };
-    pages.status_json = [this] { return loop->CallBlocking([this] { return space->AddToStatus(StatusText()); }); };
+    pages.status_json = [this] {
+      return login::WithKeytabProblem(loop->CallBlocking([this] { return space->AddToStatus(StatusText()); }), self.host);
+    };
     http::AddDaemonPages(*http, std::move(pages));
     http->Route("GET", "/isActive", [this](const http::Request&) {
       return IsActive() ? http::Response{.body = "this NameNode is active\n"}

@@ -73,7 +73,13 @@ void Audit(AuditLog& log, AuditRecord record, const CallContext& call, wire::Cal
   record.result = result;
   record.user = ToView(caller.getUser());
   record.ip = call.peer_host;
-  if (caller.hasOrigin()) record.via = std::exchange(record.ip, ToView(caller.getOrigin()));
+  // A daemon names a proxy user as PROXY@ADDRESS. The address is empty if the client is the peer itself.
+  std::string_view origin = ToView(caller.getOrigin());
+  if (const size_t at = origin.rfind('@'); at != origin.npos && (call.identity == nullptr || call.identity->daemon())) {
+    record.real_user = origin.substr(0, at);
+    origin.remove_prefix(at + 1);
+  }
+  if (!origin.empty()) record.via = std::exchange(record.ip, origin);
   log.Add(record);
 }
 

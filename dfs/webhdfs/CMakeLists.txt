@@ -10,4 +10,5 @@ tusk_library(dfs_webhdfs
     policy_operations.cc
     shown_names.cc
     snapshot_operations.cc
-  DEPS tusk::common_base tusk::common_config tusk::common_http tusk::dfs_client tusk::dfs_protocol)
+    token_operations.cc
+  DEPS tusk::common_base tusk::common_config tusk::common_http tusk::common_web_login tusk::dfs_client tusk::dfs_protocol)

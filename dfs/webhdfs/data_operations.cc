@@ -4,7 +4,9 @@
 #include <vector>
 
 #include "common/base/try.h"
+#include "common/http/login.h"
 #include "common/http/url.h"
+#include "common/login/logins.h"
 #include "common/net/wire_security.h"
 #include "dfs/client/atomic_file.h"
 #include "dfs/protocol/new_name.h"
@@ -32,6 +34,14 @@ std::string Location(const Call& call) {
   for (const auto& [name, value] : call.parameters.query()) {
     if (name == "data" || name == "noredirect") continue;
     location += http::PercentEncode(name, "") + "=" + http::PercentEncode(value, "/") + "&";
+  }
+  // As in HDFS, the second step needs no ticket. The address may get into logs, so its token is short-lived.
+  if (call.login != nullptr && !call.login->delegation && !http::OwnCredentialOf(request)) {
+    constexpr int64_t kRedirectSeconds = 600;
+    const login::Logins& logins = *login::Logins::InUse();
+    login::Login brief = *call.login;
+    brief.token.expires_s = std::min(brief.token.expires_s, logins.now_s() + kRedirectSeconds);
+    location += "delegation=" + login::ToUrlText(logins.Issue(brief, "").value()) + "&";
   }
   return location + "data=true";
 }

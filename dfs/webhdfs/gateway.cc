@@ -6,6 +6,7 @@
 #include <array>
 
 #include "common/base/try.h"
+#include "common/login/web_login.h"
 #include "common/text/ascii.h"
 #include "dfs/client/on_behalf_of.h"
 #include "dfs/protocol/path.h"
@@ -27,8 +28,8 @@ constexpr std::array kUnsupported = {"SETQUOTABYSTORAGETYPE", "GETECPOLICY",    
 Result<const NamedOperation*> FindOperation(std::string_view method, std::string name) {
   name = text::ToUpper(name);
   std::string_view right_method;
-  for (const auto operations :
-       {MetadataOperations(), AttributeOperations(), PolicyOperations(), SnapshotOperations(), DataOperations()}) {
+  for (const auto operations : {MetadataOperations(), AttributeOperations(), PolicyOperations(), SnapshotOperations(),
+                                DataOperations(), TokenOperations()}) {
     for (const NamedOperation& operation : operations) {
       if (operation.name != name) continue;
       if (operation.method == method) return &operation;
@@ -42,6 +43,20 @@ Result<const NamedOperation*> FindOperation(std::string_view method, std::string
     return Status(Code::kUnimplemented, name + " is not supported by this file system");
   }
   return InvalidParameter("op", name, "is no operation of WebHDFS; write for example op=LISTSTATUS");
+}
+
+Result<std::optional<login::Login>> ActingLogin(const http::Request& request, const Parameters& parameters,
+                                                const std::string& user, const std::string& address) {
+  if (const login::Logins* const logins = login::Logins::InUse(); logins != nullptr && !request.user.empty()) {
+    TUSK_ASSIGN(const login::Login own, login::LoginOf(request, *logins));
+    TUSK_ASSIGN(login::Login acting, logins->ActingAs(own, parameters.Text("doas"), address));
+    return std::optional(std::move(acting));
+  }
+  if (!parameters.Text("doas").empty())
+    return login::Denied("User: " + user + " is not allowed to impersonate " + parameters.Text("doas"));
+  if (!parameters.Text("delegation").empty())
+    return login::Denied("this file system gives no delegation tokens, so it knows none; say user.name instead");
+  return std::optional<login::Login>();
 }
 
 }  // namespace
@@ -93,7 +108,7 @@ bool Gateway::FinishTransfers(std::chrono::milliseconds patience) {
 
 void Gateway::Serve(http::Exchange& exchange) {
   const http::Request& request = exchange.request();
-  const OnBehalfOf client(request.peer.substr(0, request.peer.rfind(':')));
+  const std::string address = request.peer.substr(0, request.peer.rfind(':'));
   const std::string method = request.method == "HEAD" ? "GET" : request.method;
   const auto answer = [&]() -> Status {
     if (method != "GET" && http::FromOtherSite(request)) {
@@ -109,19 +124,15 @@ void Gateway::Serve(http::Exchange& exchange) {
     TUSK_ASSIGN(const NamedOperation* operation, FindOperation(method, parameters.Text("op")));
     TUSK_ASSIGN(std::string user, parameters.User(options_.default_user));
     if (!request.user.empty()) user = request.user;  // who has logged in need not say who he is
-    if (!parameters.Text("doas").empty()) {
-      return Status(Code::kPermissionDenied, "User: " + user + " is not allowed to impersonate " + parameters.Text("doas"));
-    }
-    if (!parameters.Text("delegation").empty()) {
-      return Status(Code::kPermissionDenied,
-                    "this file system gives no delegation tokens, so it knows none; say user.name instead");
-    }
+    TUSK_ASSIGN(const std::optional<login::Login> acting, ActingLogin(request, parameters, user, address));
+    if (acting) user = acting->token.user;
+    const OnBehalfOf client(acting && !acting->real_user.empty() ? acting->real_user + "@" + address : address);
     const std::string rest = request.path.substr(kPrefix.size());
     TUSK_ASSIGN(const std::string path, NormalizePath(rest.empty() ? "/" : rest));
     TUSK_ASSIGN(const auto fs, users_.Find(user));
     const bool hadoop = request.headers.contains("x-hadoop-accept-ez");  // it says so with each request
     TUSK_ASSIGN(const std::string stored, StoredPath(*fs, path));
-    Call call{exchange, options_, *fs, stored, parameters, hadoop};
+    Call call{exchange, options_, *fs, stored, parameters, hadoop, acting ? &*acting : nullptr};
     const bool is_transfer = std::ranges::count(DataOperations(), operation->name, &NamedOperation::name) > 0;
     return is_transfer ? RunTransfer([&] { return operation->run(call); }) : operation->run(call);
   };

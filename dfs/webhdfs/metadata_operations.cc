@@ -163,14 +163,6 @@ Status GetServerDefaults(Call& call) {
                                     "keyProviderUri", "", "defaultStoragePolicyId", 0));
 }
 
-// Without Kerberos there are no tokens: HDFS gives none, and knows none.
-Status GetDelegationToken(Call& call) { return AnswerJson(call, "Token", kJsonNull); }
-Status UseDelegationToken(Call& call) {
-  const std::string token = call.parameters.Text("token");
-  if (token.empty()) return InvalidParameter("token", "", "is missing");
-  return IoError("Request for unknown token " + token.substr(0, 80) + ": this file system gives no delegation tokens");
-}
-
 Status CheckAccess(Call& call) {
   const std::string action = call.parameters.Text("fsaction");
   const auto access = action.empty() ? uint8_t{0} : ParseAccess(action);
@@ -300,9 +292,6 @@ std::span<const NamedOperation> MetadataOperations() {
       {"GET", "GETSTATUS", GetStatus},
       {"GET", "GETSERVERDEFAULTS", GetServerDefaults},
       {"GET", "CHECKACCESS", CheckAccess},
-      {"GET", "GETDELEGATIONTOKEN", GetDelegationToken},
-      {"PUT", "RENEWDELEGATIONTOKEN", UseDelegationToken},
-      {"PUT", "CANCELDELEGATIONTOKEN", UseDelegationToken},
       {"PUT", "MKDIRS", Mkdirs},
       {"PUT", "CREATESYMLINK", CreateSymlink},
       {"PUT", "RENAME", Rename},

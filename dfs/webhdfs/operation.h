@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "common/http/http_server.h"
+#include "common/login/login.h"
 #include "dfs/client/file_system.h"
 #include "dfs/webhdfs/file_json.h"
 #include "dfs/webhdfs/gateway.h"
@@ -22,6 +23,8 @@ struct Call {
   const Parameters parameters;
   // The client is Hadoop's own, in Java: it cannot read names with a colon, and moves files to the trash itself.
   const bool hadoop;
+  // Null unless the cluster has logins (common/login/logins.h) and a user has made one.
+  const login::Login* login = nullptr;
 };
 
 Status AnswerJson(Call& call, std::string body);
@@ -46,5 +49,6 @@ std::span<const NamedOperation> AttributeOperations();
 std::span<const NamedOperation> SnapshotOperations();
 std::span<const NamedOperation> PolicyOperations();
 std::span<const NamedOperation> DataOperations();
+std::span<const NamedOperation> TokenOperations();
 
 }  // namespace tusk::dfs::webhdfs

@@ -4,6 +4,7 @@
 
 #include "common/base/try.h"
 #include "dfs/protocol/path.h"
+#include "dfs/protocol/snapshot_listing.h"
 #include "dfs/webhdfs/file_json.h"
 #include "dfs/webhdfs/operation.h"
 #include "dfs/webhdfs/shown_names.h"
@@ -96,16 +97,7 @@ Status GetSnapshotDiff(Call& call) {
 Status GetSnapshotDiffListing(Call& call) {
   const std::string from = call.parameters.Text("oldsnapshotname"), to = call.parameters.Text("snapshotname");
   TUSK_ASSIGN(const std::vector<SnapshotChange> changes, call.fs.DiffSnapshots(call.path, from, to));
-  std::map<std::string_view, size_t> changed;  // numbers by path
-  for (size_t i = 0; i < changes.size(); ++i) {
-    if (changes[i].kind == SnapshotChange::Kind::kModified) changed.emplace(changes[i].path, i + 1);
-  }
-  const auto directory_of = [&](std::string_view path) -> size_t {
-    const size_t slash = path.rfind('/');
-    const auto found = changed.find(path.substr(0, slash == path.npos ? 0 : slash));
-    if (found != changed.end()) return found->second;
-    return changed.empty() ? 0 : changed.begin()->second;  // of a directory that was renamed: any that is told will do
-  };
+  const std::vector<size_t> directories = DirectoryNumbersOf(changes);
   using Kind = SnapshotChange::Kind;
   const auto add = [&](std::string_view key, std::initializer_list<Kind> kinds, JsonWriter& json) {
     json.Array(key, [&] {
@@ -114,7 +106,7 @@ Status GetSnapshotDiffListing(Call& call) {
         if (std::find(kinds.begin(), kinds.end(), change.kind) == kinds.end()) continue;
         const bool is_modified = change.kind == Kind::kModified, is_renamed = change.kind == Kind::kRenamed;
         json.Object([&] {
-          json.Add("dirId", is_modified ? i + 1 : directory_of(change.path), "fileId", i + 1);
+          json.Add("dirId", directories[i], "fileId", i + 1);
           json.Add("isReference", is_modified || is_renamed, "sourcePath", ChangedPath(change.path));
           if (is_renamed) json.Add("targetPath", ChangedPath(change.target));
         });

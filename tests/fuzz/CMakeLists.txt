@@ -29,6 +29,7 @@ tusk_fuzz(config SOURCES config_fuzz.cc RUNS 20000 DEPS tusk::cluster_options tu
 tusk_fuzz(names SOURCES names_fuzz.cc RUNS 50000
   DEPS tusk::common_fault tusk::common_net tusk::coordination_log tusk::dfs_datanode tusk::dfs_protocol tusk::mapreduce_protocol)
 tusk_fuzz(token SOURCES token_fuzz.cc RUNS 50000 DEPS tusk::common_http tusk::common_net)
+tusk_fuzz(login SOURCES login_fuzz.cc RUNS 10000 DEPS tusk::common_login tusk::dfs_hadoop_rpc)
 tusk_fuzz(web_text SOURCES web_text_fuzz.cc RUNS 100000 DEPS tusk::common_base tusk::common_http tusk::common_json)
 tusk_fuzz(log_format SOURCES log_format_fuzz.cc RUNS 20000 DEPS tusk::common_storage tusk::coordination_log)
 tusk_fuzz(log_scan SOURCES log_scan_fuzz.cc RUNS 20000 DEPS tusk::common_storage tusk::coordination_log)

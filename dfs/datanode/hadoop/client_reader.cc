@@ -27,8 +27,18 @@ Status CheckRange(const Block& replica, uint64_t offset, uint64_t length) {
                             BlockName(replica) + ": this replica has " + std::to_string(replica.length) + " bytes");
 }
 
+// `packet` has what goes before the bytes.
+Status SendEncrypted(PipelineContext& context, ClientStream& stream, ReplicaReader& replica, std::string& packet, uint64_t offset,
+                     uint32_t bytes) {
+  packet.resize(packet.size() + bytes);
+  TUSK_TRY(ReadStoredData(context, replica, offset, std::as_writable_bytes(std::span(packet)).last(bytes)));
+  TUSK_TRY(stream.Write(packet));
+  context.metrics.bytes_read.Increment(bytes);
+  return OkStatus();
+}
+
 // `pending` is sent together with the first packet. An empty packet ends the range.
-Status SendClientPackets(PipelineContext& context, net::Socket& socket, ReplicaReader& replica, uint64_t begin, uint64_t end,
+Status SendClientPackets(PipelineContext& context, ClientStream& stream, ReplicaReader& replica, uint64_t begin, uint64_t end,
                          std::string pending) {
   const uint32_t chunk = replica.chunk_bytes();
   const uint64_t step = std::max<uint64_t>(kReadPacketBytes / chunk, 1) * chunk;
@@ -43,11 +53,12 @@ Status SendClientPackets(PipelineContext& context, net::Socket& socket, ReplicaR
     const auto crcs = prefix.last(crc_bytes);
     TUSK_TRY(ReadStoredChecksums(context, replica, at / chunk, crcs));
     for (size_t i = 0; i < crc_bytes; i += 4) std::ranges::reverse(crcs.subspan(i, 4));
-    TUSK_TRY(SendReplicaBytes(context, socket, replica, prefix, at, bytes));
+    TUSK_TRY(stream.encrypted() ? SendEncrypted(context, stream, replica, pending, at, bytes)
+                                : SendReplicaBytes(context, stream.socket(), replica, prefix, at, bytes));
     pending.clear();
   }
   AppendPacketHead({.offset = end, .seqno = seqno, .last = true}, 0, pending);
-  return socket.WriteFully(std::as_bytes(std::span(pending)));
+  return stream.Write(pending);
 }
 
 Result<proto::BlockOpResponse> ChecksumResponse(PipelineContext& context, const proto::OpBlockChecksum& request) {
@@ -80,14 +91,14 @@ Result<ReplicaReader> OpenForClient(PipelineContext& context, const Block& block
   return NotFound(BlockName(block) + " is here with the older generation " + std::to_string(replica.block().generation.value()));
 }
 
-Status ServeClientRead(PipelineContext& context, net::Socket& socket, const proto::OpReadBlock& request) {
+Status ServeClientRead(PipelineContext& context, ClientStream& stream, const proto::OpReadBlock& request) {
   auto replica = OpenForClient(context, hadoop::FromProto(request.header().base_header().block()));
-  if (!replica.ok()) return WriteDelimited(socket, ResponseOf(replica.status()));
+  if (!replica.ok()) return WriteDelimited(stream, ResponseOf(replica.status()));
   const uint64_t stored = replica->block().length;
   const uint64_t offset = request.offset();
   // A negative length means up to the end.
   const uint64_t length = request.len() > INT64_MAX ? stored - std::min(offset, stored) : request.len();
-  if (Status fits = CheckRange(replica->block(), offset, length); !fits.ok()) return WriteDelimited(socket, ResponseOf(fits));
+  if (Status fits = CheckRange(replica->block(), offset, length); !fits.ok()) return WriteDelimited(stream, ResponseOf(fits));
   const uint32_t chunk = replica->chunk_bytes();
   const uint64_t begin = offset / chunk * chunk;
   const uint64_t end = std::min(ChunkCount(offset + length, chunk) * chunk, stored);
@@ -101,19 +112,19 @@ Status ServeClientRead(PipelineContext& context, net::Socket& socket, const prot
   hadoop::AppendDelimited(response, reply);
   context.metrics.reads.Increment();
   TUSK_TRY(TUSK_FAULT_POINT("datanode.before_read"));
-  TUSK_TRY(socket.SetTimeout(kPausedReader));
-  Status sent = SendClientPackets(context, socket, *replica, begin, end, std::move(reply));
+  TUSK_TRY(stream.socket().SetTimeout(kPausedReader));
+  Status sent = SendClientPackets(context, stream, *replica, begin, end, std::move(reply));
   if (sent.code() == Code::kUnavailable) return Cancelled(sent.message());
   TUSK_TRY(std::move(sent));
   // A client that wants to use the connection again says how the read went. The others close it.
   proto::ClientReadStatus outcome;
-  if (!socket.Fill().ok() || !ReadDelimited(socket, outcome).ok()) return Cancelled("the reader has left");
-  return socket.SetTimeout(context.timeout);
+  if (!stream.Fill().ok() || !ReadDelimited(stream, outcome).ok()) return Cancelled("the reader has left");
+  return stream.socket().SetTimeout(context.timeout);
 }
 
-Status ServeClientChecksum(PipelineContext& context, net::Socket& socket, const proto::OpBlockChecksum& request) {
+Status ServeClientChecksum(PipelineContext& context, ClientStream& stream, const proto::OpBlockChecksum& request) {
   const auto response = ChecksumResponse(context, request);
-  return WriteDelimited(socket, response.ok() ? *response : ResponseOf(response.status()));
+  return WriteDelimited(stream, response.ok() ? *response : ResponseOf(response.status()));
 }
 
 }  // namespace tusk::dfs::datanode

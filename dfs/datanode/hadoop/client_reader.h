@@ -4,6 +4,7 @@
 // Thread: the connection's own; blocks.
 #pragma once
 
+#include "dfs/datanode/hadoop/client_stream.h"
 #include "dfs/datanode/hadoop/transfer_frames.h"
 #include "dfs/datanode/pipeline/pipeline_context.h"
 
@@ -14,8 +15,8 @@ namespace tusk::dfs::datanode {
 Result<ReplicaReader> OpenForClient(PipelineContext& context, const Block& block);
 
 // Ok: the connection is ready for the next request. kCancelled: the client has stopped reading.
-Status ServeClientRead(PipelineContext& context, net::Socket& socket, const proto::OpReadBlock& request);
+Status ServeClientRead(PipelineContext& context, ClientStream& stream, const proto::OpReadBlock& request);
 // The checksum is the one that HDFS gives for a block written with its defaults: CRC32C of each 512 bytes.
-Status ServeClientChecksum(PipelineContext& context, net::Socket& socket, const proto::OpBlockChecksum& request);
+Status ServeClientChecksum(PipelineContext& context, ClientStream& stream, const proto::OpBlockChecksum& request);
 
 }  // namespace tusk::dfs::datanode

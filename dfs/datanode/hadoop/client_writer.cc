@@ -17,16 +17,16 @@ constexpr size_t kMaxPacketsPerBatch = 128;
 
 Status ClientWriter::ReplyReady(const Block& replica, uint32_t /*chunk_bytes*/) {
   length_ = replica.length;
-  return write_.closing ? OkStatus() : WriteDelimited(socket_, ResponseOf(OkStatus()));
+  return write_.closing ? OkStatus() : WriteDelimited(stream_, ResponseOf(OkStatus()));
 }
 
 Status ClientWriter::ReplyError(const Status& status, uint64_t failed_node) {
   const auto failed = std::ranges::find(write_.targets, DataNodeId(failed_node), &DataNodeInfo::id);
-  return WriteDelimited(socket_, ResponseOf(status, failed == write_.targets.end() ? std::string() : failed->name));
+  return WriteDelimited(stream_, ResponseOf(status, failed == write_.targets.end() ? std::string() : failed->name));
 }
 
 Status ClientWriter::Receive(std::span<std::byte> out) {
-  Status read = socket_.ReadFully(out);
+  Status read = stream_.ReadFully(out);
   gone_ = !read.ok();
   return read;
 }
@@ -35,7 +35,7 @@ Status ClientWriter::ReadHead() {
   std::array<std::byte, kPacketLengthsBytes + kMaxClientHeaderBytes> buffer;
   const std::span head(buffer);
   gone_ = true;
-  TUSK_TRY(socket_.Fill());
+  TUSK_TRY(stream_.Fill());
   TUSK_TRY(Receive(head.first<kPacketLengthsBytes>()));
   TUSK_ASSIGN(const size_t header_bytes, ClientHeaderBytes(head.first<kPacketLengthsBytes>()));
   TUSK_TRY(Receive(head.subspan(kPacketLengthsBytes, header_bytes)));
@@ -55,8 +55,8 @@ Status ClientWriter::ReadData(PacketBatch& batch, size_t bytes) {
 }
 
 bool ClientWriter::MoreHasArrived() const {
-  pollfd entry{socket_.fd(), POLLIN, 0};
-  return socket_.filled() || ::poll(&entry, 1, 0) > 0;
+  pollfd entry{stream_.socket().fd(), POLLIN, 0};
+  return stream_.filled() || ::poll(&entry, 1, 0) > 0;
 }
 
 Status ClientWriter::FillBatch(PacketBatch& batch, PacketHeader* header) {
@@ -96,7 +96,7 @@ Result<std::span<const std::byte>> ClientWriter::ReadPacket(uint32_t chunk_bytes
   }
   if (!packet_) {
     gone_ = true;
-    TUSK_TRY(AwaitPacket());
+    TUSK_TRY(AwaitPacket(stream_.filled()));
   }
   TUSK_TRY(FillBatch(batch, header));
   length_ = batch.end();
@@ -121,7 +121,7 @@ Status ClientWriter::Acknowledge(const Ack& ack) {
       unacknowledged_.pop_front();
     }
   }
-  return socket_.WriteFully(std::as_bytes(std::span(acks)));
+  return stream_.Write(acks);
 }
 
 }  // namespace tusk::dfs::datanode

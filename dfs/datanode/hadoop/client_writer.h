@@ -12,6 +12,7 @@
 #include <optional>
 #include <vector>
 
+#include "dfs/datanode/hadoop/client_stream.h"
 #include "dfs/datanode/hadoop/packet_batch.h"
 #include "dfs/datanode/hadoop/write_request.h"
 #include "dfs/datanode/pipeline/pipeline_context.h"
@@ -20,10 +21,10 @@ namespace tusk::dfs::datanode {
 
 class ClientWriter : public PacketSource {
  public:
-  ClientWriter(PipelineContext& context, net::Socket& socket, ClientWrite write)
-      : context_(context), socket_(socket), write_(std::move(write)) {}
+  ClientWriter(PipelineContext& context, ClientStream& stream, ClientWrite write)
+      : context_(context), stream_(stream), write_(std::move(write)) {}
 
-  net::Socket& socket() override { return socket_; }
+  net::Socket& socket() override { return stream_.socket(); }
   Status ReplyReady(const Block& replica, uint32_t chunk_bytes) override;
   Status ReplyError(const Status& status, uint64_t failed_node) override;
   Result<std::span<const std::byte>> ReadPacket(uint32_t chunk_bytes, PacketHeader* header) override;
@@ -44,7 +45,7 @@ class ClientWriter : public PacketSource {
   bool MoreHasArrived() const;
 
   PipelineContext& context_;
-  net::Socket& socket_;
+  ClientStream& stream_;
   const ClientWrite write_;
   const BufferPool::Lease small_ = context_.buffers.TakeSmall();
   std::optional<BufferPool::Lease> large_;  // It is taken once a batch has filled the small buffer.

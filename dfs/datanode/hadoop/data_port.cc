@@ -9,6 +9,7 @@
 
 #include "common/base/try.h"
 #include "common/net/wire_security.h"
+#include "dfs/datanode/hadoop/data_login.h"
 #include "dfs/datanode/hadoop/replica_calls.h"
 #include "dfs/datanode/hadoop/transfer_frames.h"
 #include "dfs/datanode/hadoop/transfer_service.h"
@@ -20,8 +21,6 @@
 namespace tusk::dfs::datanode {
 namespace {
 
-constexpr int32_t kSaslError = 2;
-
 // Leaves the bytes in the socket.
 DataPortProtocol PeekProtocol(const net::Socket& socket) {
   std::array<std::byte, kGreetingBytes> greeting{};
@@ -32,34 +31,47 @@ DataPortProtocol PeekProtocol(const net::Socket& socket) {
   return size == std::ssize(greeting) ? ProtocolOf(greeting) : DataPortProtocol::kTusk;
 }
 
-Status RefuseDataClient(net::Socket& socket, DataPortProtocol protocol, Status why) {
-  proto::DataTransferEncryptorMessage refusal;
-  refusal.set_status(kSaslError);
+Status RefuseDataClient(ClientStream& stream, DataPortProtocol protocol, Status why) {
+  using Refusal = proto::DataTransferEncryptorMessage;
+  Refusal refusal;
+  refusal.set_status(why.code() == Code::kNotFound ? Refusal::ERROR_UNKNOWN_KEY : Refusal::ERROR);
   refusal.set_message(why.message());
   // ERROR_ACCESS_TOKEN would make the client try again with a new token.
-  TUSK_TRY(protocol == DataPortProtocol::kSasl ? WriteDelimited(socket, refusal)
-                                               : WriteDelimited(socket, ResponseOf(FailedPrecondition(why.message()))));
-  EndAfterError(socket);
+  TUSK_TRY(protocol == DataPortProtocol::kSasl ? WriteDelimited(stream, refusal)
+                                               : WriteDelimited(stream, ResponseOf(FailedPrecondition(why.message()))));
+  EndAfterError(stream.socket());
   return why;
 }
 
-Status RefuseWhenSecured(PipelineContext& context, const net::Socket& socket, DataPortProtocol protocol) {
-  context.metrics.refused.Increment();
+Status AdmitDataClient(ClientStream& stream, DataPortProtocol protocol) {
+  if (hadoop::HadoopLogins() == nullptr) return login::Denied(std::string(hadoop::kSecuredRefusal));
+  if (protocol == DataPortProtocol::kSasl) return LogInDataClient(*hadoop::HadoopLogins(), stream);
+  return login::Denied(
+      "this Tusk cluster is secured, and transfers blocks only encrypted; set dfs.encrypt.data.transfer to true");
+}
+
+Status ServeWhenSecured(PipelineContext& context, const net::Socket& socket, DataPortProtocol protocol) {
   net::Socket plain(::fcntl(socket.fd(), F_DUPFD_CLOEXEC, 0));  // The socket itself would reply in TLS.
   if (!plain.valid() || ::fcntl(plain.fd(), F_SETFL, 0) != 0) return FromErrno(errno, "cannot reply to a Hadoop client");
   TUSK_TRY(plain.SetTimeout(context.timeout));
   if (protocol == DataPortProtocol::kRpc) return ServeReplicaCalls(context, plain, true);
-  return RefuseDataClient(plain, protocol, Status(Code::kPermissionDenied, std::string(hadoop::kSecuredRefusal)));
+  ClientStream stream(plain);
+  Status admitted = AdmitDataClient(stream, protocol);
+  if (admitted.ok()) return ServeTransferConnection(context, stream);
+  context.metrics.refused.Increment();
+  return RefuseDataClient(stream, protocol, std::move(admitted));
 }
 
 Status ServeHadoopClient(PipelineContext& context, net::Socket& socket, DataPortProtocol protocol) {
-  if (net::WireSecurity::InUse() != nullptr) return RefuseWhenSecured(context, socket, protocol);
+  if (net::WireSecurity::InUse() != nullptr) return ServeWhenSecured(context, socket, protocol);
   if (protocol == DataPortProtocol::kRpc) return ServeReplicaCalls(context, socket, false);
-  if (protocol == DataPortProtocol::kTransfer) return ServeTransferConnection(context, socket);
-  return RefuseDataClient(socket, protocol,
-                          Status(Code::kUnimplemented,
-                                 "Tusk's DataNode does not support SASL; remove dfs.data.transfer.protection from the client's "
-                                 "configuration"));
+  ClientStream stream(socket);
+  if (protocol == DataPortProtocol::kTransfer) return ServeTransferConnection(context, stream);
+  return RefuseDataClient(
+      stream, protocol,
+      Status(Code::kUnimplemented,
+             "this DataNode is not secured, and does not support SASL; remove dfs.data.transfer.protection from the client's "
+             "configuration"));
 }
 
 void ServeAndLog(PipelineContext& context, net::Socket& socket, DataPortProtocol protocol) {

@@ -1,7 +1,7 @@
 // The data port speaks Tusk's protocol, Hadoop's DataTransferProtocol and Hadoop RPC. The first bytes of a connection tell them
 // apart.
 //
-// Invariant: a secured DataNode serves none of Hadoop's protocols, which have no TLS. It only tells the client why.
+// Invariant: a secured DataNode serves Hadoop's protocols only after a login, and transfers blocks only encrypted.
 // Thread:    one per connection (net::DataServer).
 #pragma once
 

@@ -15,19 +15,20 @@
 namespace tusk::dfs::datanode {
 namespace {
 
-Result<uint64_t> VisibleLength(PipelineContext& context, const std::string& encoded) {
+Result<uint64_t> VisibleLength(PipelineContext& context, const std::string& encoded, const std::string& token) {
   proto::GetReplicaVisibleLengthRequest request;
   if (!hadoop::ParseWhole(encoded, request)) return InvalidArgument("the request of getReplicaVisibleLength cannot be read");
   const Block block = hadoop::FromProto(request.block());
+  if (!token.empty()) TUSK_TRY(context.keys.Check(token, block.id, kReadAccess));
   TUSK_ASSIGN(const auto replica, context.store.Look(block.id));
   if (replica.generation >= block.generation) return replica.length;
   return FailedPrecondition(BlockName(block) + " is here with the older generation " +
                             std::to_string(replica.generation.value()));
 }
 
-void AnswerReplicaCall(PipelineContext& context, const hadoop::RpcCall& call, std::string& out) {
+void AnswerReplicaCall(PipelineContext& context, const hadoop::RpcCall& call, const std::string& token, std::string& out) {
   if (call.method != "getReplicaVisibleLength") return hadoop::AppendNoSuchMethod(call, "DataNode", out);
-  const auto length = VisibleLength(context, call.request);
+  const auto length = VisibleLength(context, call.request, token);
   if (!length.ok()) {
     // If no DataNode has a replica yet, the client takes the block for empty.
     const bool missing = length.status().code() == Code::kNotFound;
@@ -40,10 +41,23 @@ void AnswerReplicaCall(PipelineContext& context, const hadoop::RpcCall& call, st
   hadoop::AppendResponse(call, response, out);
 }
 
+// `token` gets the block token with which the client logs in.
+hadoop::RpcSession NewReplicaSession(PipelineContext& context, bool secured, std::string& token) {
+  if (hadoop::HadoopLogins() == nullptr) return hadoop::RpcSession(secured);
+  const auto find_token = [&](std::string_view identifier) -> Result<hadoop::ClaimedLogin> {
+    TUSK_ASSIGN(const BlockToken claimed, hadoop::BlockTokenOfIdentifier(identifier));
+    context.keys.AwaitFirst(kPatienceForKeys);
+    TUSK_ASSIGN(token, context.keys.Sign(claimed));
+    return hadoop::ClaimedLogin{{{claimed.user, 0}}, token};
+  };
+  return hadoop::RpcSession(hadoop::RpcLogin::Options{*hadoop::HadoopLogins(), find_token});
+}
+
 }  // namespace
 
 Status ServeReplicaCalls(PipelineContext& context, net::Socket& socket, bool secured) {
-  hadoop::RpcSession session(secured);
+  std::string token;
+  hadoop::RpcSession session = NewReplicaSession(context, secured, token);
   std::array<char, 4096> received;
   while (!session.ended()) {
     if (!AwaitReadable(socket, kIdleConnection).ok()) return OkStatus();
@@ -51,9 +65,14 @@ Status ServeReplicaCalls(PipelineContext& context, net::Socket& socket, bool sec
     if (!size.ok() || *size == 0) return OkStatus();
     session.Feed({received.data(), *size});
     std::string out;
-    while (const auto call = session.Next(out)) AnswerReplicaCall(context, *call, out);
+    while (const auto call = session.Next(out)) {
+      std::string reply;
+      AnswerReplicaCall(context, *call, token, reply);
+      session.Protect(reply, out);
+    }
     TUSK_TRY(socket.WriteFully(std::as_bytes(std::span(out))));
   }
+  if (secured) context.metrics.refused.Increment();
   EndAfterError(socket);
   return InvalidArgument(session.failure());
 }

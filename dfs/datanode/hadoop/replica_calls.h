@@ -9,7 +9,8 @@
 
 namespace tusk::dfs::datanode {
 
-// A secured cluster refuses every call. Returns why the connection is to be closed, if that is worth a line in the log.
+// On a secured cluster the client logs in with the token of the block that it asks about.
+// Returns why the connection is to be closed, if that is worth a line in the log.
 Status ServeReplicaCalls(PipelineContext& context, net::Socket& socket, bool secured);
 
 }  // namespace tusk::dfs::datanode

@@ -1,5 +1,7 @@
 #include "dfs/datanode/hadoop/transfer_service.h"
 
+#include <sys/socket.h>
+
 #include <algorithm>
 #include <array>
 #include <string>
@@ -17,6 +19,9 @@
 namespace tusk::dfs::datanode {
 namespace {
 
+// Half of the longest timeout that Java's settings can hold.
+constexpr std::chrono::milliseconds kIdleHadoopWriter{INT32_MAX / 2};
+
 enum TransferOperation : uint8_t { kWriteBlock = 80, kReadBlock = 81, kBlockChecksum = 85, kTransferBlock = 86 };
 
 std::string TransferOperationName(uint8_t operation) {
@@ -32,17 +37,20 @@ std::string TransferOperationName(uint8_t operation) {
 }
 
 // Tells the client why, and ends the connection, on which more bytes may be waiting.
-Status RefuseTransfer(net::Socket& socket, Status why) {
-  if (WriteDelimited(socket, ResponseOf(why)).ok()) EndAfterError(socket);
+Status RefuseTransfer(ClientStream& stream, Status why) {
+  if (WriteDelimited(stream, ResponseOf(why)).ok()) EndAfterError(stream.socket());
   return why;
 }
 
-Status ServeClientWrite(PipelineContext& context, net::Socket& socket, const proto::OpWriteBlock& request) {
+Status ServeClientWrite(PipelineContext& context, ClientStream& stream, const proto::OpWriteBlock& request) {
   capnp::MallocMessageBuilder message;
   auto translated = message.initRoot<wire::WriteBlock>();
   auto write = TranslateWrite(request, context.chunk_bytes, translated);
-  if (!write.ok()) return RefuseTransfer(socket, write.status());
-  ClientWriter source(context, socket, std::move(write).value());
+  if (!write.ok()) return RefuseTransfer(stream, write.status());
+  ClientWriter source(context, stream, std::move(write).value());
+  // An idle client sends a heartbeat after half of its own timeout, which it does not tell. TCP notices one that is gone.
+  const int on = 1;
+  if (::setsockopt(stream.socket().fd(), SOL_SOCKET, SO_KEEPALIVE, &on, sizeof on) == 0) source.set_idle_limit(kIdleHadoopWriter);
   return ReceiveBlock(context, source, translated.asReader(), hadoop::TokenOf(request.header().base_header().token()));
 }
 
@@ -59,57 +67,58 @@ Status TransferReplica(PipelineContext& context, const proto::OpTransferBlock& r
   return CopyBegunBlock(context, block, targets, hadoop::TokenOf(header.token()));
 }
 
-Status ServeClientTransfer(PipelineContext& context, net::Socket& socket, const proto::OpTransferBlock& request) {
-  return WriteDelimited(socket, ResponseOf(TransferReplica(context, request)));
+Status ServeClientTransfer(PipelineContext& context, ClientStream& stream, const proto::OpTransferBlock& request) {
+  return WriteDelimited(stream, ResponseOf(TransferReplica(context, request)));
 }
 
 const proto::BaseHeader& BaseHeaderOf(const proto::BaseHeader& header) { return header; }
 const proto::BaseHeader& BaseHeaderOf(const proto::ClientOperationHeader& header) { return header.base_header(); }
 
 template <class Request>
-Status ServeAuthorized(PipelineContext& context, net::Socket& socket, BlockAccess access,
-                       Status (*serve)(PipelineContext&, net::Socket&, const Request&)) {
+Status ServeAuthorized(PipelineContext& context, ClientStream& stream, BlockAccess access,
+                       Status (*serve)(PipelineContext&, ClientStream&, const Request&)) {
   Request request;
-  if (Status read = ReadDelimited(socket, request); !read.ok()) return RefuseTransfer(socket, std::move(read));
+  if (Status read = ReadDelimited(stream, request); !read.ok()) return RefuseTransfer(stream, std::move(read));
   const proto::BaseHeader& header = BaseHeaderOf(request.header());
   context.keys.AwaitFirst(kPatienceForKeys);
   if (Status allowed = context.keys.Check(hadoop::TokenOf(header.token()), BlockId(header.block().block_id()), access);
       !allowed.ok()) {
     context.metrics.refused.Increment();
-    return RefuseTransfer(socket, std::move(allowed));
+    return RefuseTransfer(stream, std::move(allowed));
   }
   const CopyPacer::ClientUse use(context.pacer);
-  return serve(context, socket, request);
+  return serve(context, stream, request);
 }
 
-Status ServeTransferRequest(PipelineContext& context, net::Socket& socket) {
+Status ServeTransferRequest(PipelineContext& context, ClientStream& stream) {
   std::array<std::byte, kGreetingBytes> greeting{};
-  TUSK_TRY(socket.ReadFully(greeting));
+  TUSK_TRY(stream.ReadFully(greeting));
   const unsigned version = static_cast<unsigned>(greeting[0]) << 8 | static_cast<unsigned>(greeting[1]);
   if (version != kTransferVersion) {
-    return RefuseTransfer(socket, Status(Code::kUnimplemented, "the client speaks version " + std::to_string(version) +
+    return RefuseTransfer(stream, Status(Code::kUnimplemented, "the client speaks version " + std::to_string(version) +
                                                                    " of DataTransferProtocol, and Tusk speaks version 28; use a "
                                                                    "client of Hadoop 2.2 or later"));
   }
   switch (const auto operation = static_cast<uint8_t>(greeting[2])) {
     case kWriteBlock:
       return Timed(context.metrics.write_seconds,
-                   [&] { return ServeAuthorized(context, socket, kWriteAccess, ServeClientWrite); });
+                   [&] { return ServeAuthorized(context, stream, kWriteAccess, ServeClientWrite); });
     case kReadBlock:
-      return Timed(context.metrics.read_seconds, [&] { return ServeAuthorized(context, socket, kReadAccess, ServeClientRead); });
-    case kBlockChecksum: return ServeAuthorized(context, socket, kReadAccess, ServeClientChecksum);
-    case kTransferBlock: return ServeAuthorized(context, socket, kCopyAccess, ServeClientTransfer);
+      return Timed(context.metrics.read_seconds, [&] { return ServeAuthorized(context, stream, kReadAccess, ServeClientRead); });
+    case kBlockChecksum: return ServeAuthorized(context, stream, kReadAccess, ServeClientChecksum);
+    case kTransferBlock: return ServeAuthorized(context, stream, kCopyAccess, ServeClientTransfer);
     default:
-      return RefuseTransfer(socket, Status(Code::kUnimplemented,
+      return RefuseTransfer(stream, Status(Code::kUnimplemented,
                                            "Tusk's DataNode does not support the operation " + TransferOperationName(operation)));
   }
 }
 
 }  // namespace
 
-Status ServeTransferConnection(PipelineContext& context, net::Socket& socket) {
-  while (!context.sockets.stopped() && AwaitReadable(socket, kIdleConnection).ok() && socket.Fill().ok()) {
-    Status served = ServeTransferRequest(context, socket);
+Status ServeTransferConnection(PipelineContext& context, ClientStream& stream) {
+  while (!context.sockets.stopped() && (stream.filled() || AwaitReadable(stream.socket(), kIdleConnection).ok()) &&
+         stream.Fill().ok()) {
+    Status served = ServeTransferRequest(context, stream);
     if (!served.ok()) return served.code() == Code::kCancelled ? OkStatus() : served;
   }
   return OkStatus();

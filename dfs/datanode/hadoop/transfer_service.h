@@ -4,11 +4,12 @@
 // Thread: the connection's own; blocks.
 #pragma once
 
+#include "dfs/datanode/hadoop/client_stream.h"
 #include "dfs/datanode/pipeline/pipeline_context.h"
 
 namespace tusk::dfs::datanode {
 
 // Returns why the connection is to be closed, if that is worth a line in the log.
-Status ServeTransferConnection(PipelineContext& context, net::Socket& socket);
+Status ServeTransferConnection(PipelineContext& context, ClientStream& stream);
 
 }  // namespace tusk::dfs::datanode

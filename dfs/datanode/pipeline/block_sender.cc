@@ -65,6 +65,10 @@ Status ReadStoredChecksums(PipelineContext& context, ReplicaReader& replica, uin
   return Judge(context, replica.block(), replica.ReadChecksums(first_chunk, out));
 }
 
+Status ReadStoredData(PipelineContext& context, ReplicaReader& replica, uint64_t offset, std::span<std::byte> out) {
+  return Judge(context, replica.block(), replica.ReadData(offset, out));
+}
+
 Status SendReplicaBytes(PipelineContext& context, net::Socket& socket, ReplicaReader& replica, std::span<std::byte> prefix,
                         uint64_t offset, uint64_t length) {
   if (replica.data_fd() >= 0 && length > 0) {
@@ -79,7 +83,7 @@ Status SendReplicaBytes(PipelineContext& context, net::Socket& socket, ReplicaRe
   } else {
     const auto copy = context.buffers.Take();
     const auto payload = copy.bytes().first(length);
-    TUSK_TRY(Judge(context, replica.block(), replica.ReadData(offset, payload)));
+    TUSK_TRY(ReadStoredData(context, replica, offset, payload));
     std::array<iovec, 2> parts{iovec{prefix.data(), prefix.size()}, iovec{payload.data(), payload.size()}};
     TUSK_TRY(socket.WriteFully(std::span<iovec>(parts)));
   }

@@ -21,6 +21,7 @@ Status SendChecksum(PipelineContext& context, net::Socket& socket, wire::BlockCh
 // Lets the kernel read further ahead of sendfile.
 void AdviseSequential(const ReplicaReader& replica, uint64_t begin, uint64_t end);
 Status ReadStoredChecksums(PipelineContext& context, ReplicaReader& replica, uint64_t first_chunk, std::span<std::byte> out);
+Status ReadStoredData(PipelineContext& context, ReplicaReader& replica, uint64_t offset, std::span<std::byte> out);
 // Sends `prefix`, and then at most kMaxPacketBytes of the replica.
 Status SendReplicaBytes(PipelineContext& context, net::Socket& socket, ReplicaReader& replica, std::span<std::byte> prefix,
                         uint64_t offset, uint64_t length);

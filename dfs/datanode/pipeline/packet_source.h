@@ -39,8 +39,8 @@ class PacketSource {
   void set_idle_limit(std::chrono::milliseconds limit) { idle_limit_ = limit; }
 
  protected:
-  // Waits for the first byte of the next packet.
-  Status AwaitPacket();
+  // Waits for the first byte of the next packet, unless the source has it in a buffer of its own.
+  Status AwaitPacket(bool is_buffered = false);
 
  private:
   std::atomic<bool> interrupted_ = false;

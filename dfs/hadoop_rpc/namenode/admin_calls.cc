@@ -225,8 +225,6 @@ Handlers AdminHandlers() {
           {"setBalancerBandwidth", Handle<SetBalancerBandwidth>()},
           {"listOpenFiles", Handle<ListOpenFiles>()},
           {"getHAServiceState", OnAnyMember(Handle<GetServiceState>())},
-          {"getDelegationToken", Handle<AnswerNone>()},
-          {"getDataEncryptionKey", Handle<AnswerNone>()},
           {"getEZForPath", Handle<AnswerNone>()},
           {"getErasureCodingPolicies", Handle<AnswerNone>()},
           {"getErasureCodingCodecs", Handle<AnswerNone>()},

@@ -42,6 +42,7 @@ void Call::Reset(uint16_t method) {
 void Call::FillCaller(wire::CallerId::Builder caller) const {
   caller.setUser(TextOf(user_));
   caller.setHost(TextOf(context_.peer_host));
+  if (logged_in != nullptr && !logged_in->login.real_user.empty()) caller.setOrigin(logged_in->login.real_user + "@");
   if (!client_) return;
   caller.setClientHigh(client_->high);
   caller.setClientLow(client_->low);

@@ -18,6 +18,7 @@
 #include <unordered_map>
 
 #include "common/base/try.h"
+#include "common/runtime/worker_pool.h"
 #include "dfs/hadoop_rpc/namenode/backend.h"
 #include "dfs/hadoop_rpc/namenode/exceptions.h"
 #include "dfs/hadoop_rpc/namenode/synced_lengths.h"
@@ -31,6 +32,13 @@ namespace tusk::dfs::hadoop {
 // Keeps a NUL byte in the text, so that the operation refuses it and does not act on a shorter name.
 inline capnp::Text::Reader TextOf(const std::string& text) { return {text.c_str(), text.size()}; }
 inline std::string StringOf(capnp::Text::Reader text) { return {text.begin(), text.size()}; }
+
+// What a call on a secured cluster knows of its connection.
+struct LoggedIn {
+  const login::Logins& logins;
+  const login::Login& login;
+  WorkerPool& blocking_work;
+};
 
 class Call {
  public:
@@ -88,6 +96,7 @@ class Call {
   SyncedLengths& synced_lengths;
   std::unique_ptr<google::protobuf::MessageLite> response;
   std::string_view exception;
+  const LoggedIn* logged_in = nullptr;
 
  private:
   void Reset(uint16_t method);

@@ -15,6 +15,7 @@ Handlers AttributeHandlers();
 Handlers SnapshotHandlers();
 Handlers AdminHandlers();
 Handlers CorruptFileHandlers();
+Handlers TokenHandlers();
 
 // HAServiceProtocol.
 Handlers HaServiceHandlers();

@@ -120,8 +120,13 @@ Task<Status> GetBlockLocations(Call& call, const proto::GetBlockLocationsRequest
 
 Task<Status> GetLocatedFileInfo(Call& call, const proto::TextMessage& request, proto::FileStatusResponse& response) {
   const Status found = co_await RunLocations(call, request.text(), 0, UINT64_MAX, Backend::Audit::kYes);
-  if (found.code() == Code::kIsADirectory) co_return co_await GetFileInfo<false>(call, request, response);
-  if (!found.ok()) co_return IsAbsent(found) ? OkStatus() : found;
+  // A directory counts as absent too. If a file has appeared since, the answer stays that of the first look.
+  if (IsAbsent(found)) {
+    TUSK_CO_TRY(co_await GetFileInfo<false>(call, request, response));
+    if (response.has_fs() && call.Reply(kStat).getStatus().getKind() == FileKind::FILE) response.clear_fs();
+    co_return OkStatus();
+  }
+  TUSK_CO_TRY(found);
   const auto reply = call.Reply(kLocations);
   FillStatus(call, reply.getStatus(), "", *response.mutable_fs());
   FillBlocks(call, reply.getStatus(), reply.getBlocks(), *response.mutable_fs()->mutable_locations());
@@ -253,7 +258,7 @@ Task<Status> GetServerDefaults(Call& call, const proto::Empty&, proto::GetServer
   out.set_bytes_per_checksum(512);
   out.set_write_packet_size(64 << 10);
   out.set_file_buffer_size(4096);
-  out.set_encrypt_data_transfer(false);
+  out.set_encrypt_data_transfer(call.logged_in != nullptr);
   out.set_trash_interval(static_cast<uint64_t>(std::chrono::ceil<std::chrono::minutes>(call.backend.trash_interval()).count()));
   out.set_key_provider_uri("");
   out.set_policy_id(kHotPolicy);

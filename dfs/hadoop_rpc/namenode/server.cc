@@ -11,6 +11,7 @@
 #include <cerrno>
 
 #include "common/net/wire_security.h"
+#include "dfs/hadoop_rpc/namenode/call.h"
 
 namespace tusk::dfs::hadoop {
 namespace {
@@ -25,6 +26,8 @@ constexpr std::chrono::seconds kCallTimeout{50};
 // many calls running, its next calls gather for a moment, and are then read and answered together.
 constexpr size_t kBusyCalls = 4;
 constexpr std::chrono::microseconds kGatheringTime{300};
+// A client has this long to log in. Each call checks the login, and an idle connection is checked this often.
+constexpr std::chrono::seconds kLoginCheckInterval{60};
 
 }  // namespace
 
@@ -33,7 +36,7 @@ class Server::Connection : public std::enable_shared_from_this<Connection> {
   using Socket = asio::basic_stream_socket<asio::ip::tcp, asio::io_context::executor_type>;
 
   Connection(Server& server, Socket socket, const asio::ip::tcp::endpoint& peer)
-      : server_(server), socket_(std::move(socket)), session_(net::WireSecurity::InUse() != nullptr) {
+      : server_(server), socket_(std::move(socket)), session_(server.NewSession(peer.address().to_string())) {
     context_.peer_host = peer.address().to_string();
     context_.peer = context_.peer_host + ":" + std::to_string(peer.port());
   }
@@ -44,10 +47,20 @@ class Server::Connection : public std::enable_shared_from_this<Connection> {
     Advance();
   }
 
+  void WatchLogin() {
+    login_check_.expires_after(kLoginCheckInterval);
+    login_check_.async_wait([self = shared_from_this()](const boost::system::error_code&) {
+      if (!self->socket_.is_open()) return;
+      const login::Login* const current = self->logging_in_ ? nullptr : self->session_.login();
+      current != nullptr&& login::CheckStillValid(*current).ok() ? self->WatchLogin() : self->Close();
+    });
+  }
+
   void Close() {
     if (!socket_.is_open()) return;
     boost::system::error_code ignored;  // The descriptor is closed whatever close() says.
     socket_.close(ignored);
+    login_check_.cancel();
     server_.connections_.erase(shared_from_this());
   }
 
@@ -56,12 +69,16 @@ class Server::Connection : public std::enable_shared_from_this<Connection> {
 
   // Sends what is ready, starts the calls that have arrived, and receives more if there is room.
   void Advance() {
+    if (logging_in_) return;
     Send();
     while (socket_.is_open() && HasRoom()) {
       std::optional<RpcCall> call = session_.Next(output_);
       if (!call) {
         Send();
-        return Receive();
+        if (!session_.blocked()) return Receive();
+        logging_in_ = true;
+        server_.tasks_.Spawn(LogIn(shared_from_this()));
+        return;
       }
       ++running_;
       running_bytes_ += call->request.size();
@@ -69,10 +86,29 @@ class Server::Connection : public std::enable_shared_from_this<Connection> {
     }
   }
 
+  // No read is pending and no call runs, so the worker has the session to itself.
+  static Task<void> LogIn(std::shared_ptr<Connection> self) {
+    std::string reply;
+    const Status ran = co_await self->server_.kerberos_work_->Run([&self, &reply] {
+      self->session_.RunBlockedStep(reply);
+      return OkStatus();
+    });
+    self->logging_in_ = false;
+    self->output_ += reply;
+    ran.ok() ? self->Advance() : self->Close();
+  }
+
   static Task<void> Serve(std::shared_ptr<Connection> self, RpcCall call) {
     rpc::CallContext context = self->context_;
     context.deadline = Clock::System().Now() + kCallTimeout;
-    co_await self->server_.service_.Serve(call, self->session_.user(), context, self->output_);
+    if (self->session_.login() == nullptr) {
+      co_await self->server_.service_.Serve(call, self->session_.user(), context, self->output_);
+    } else {
+      const LoggedIn logged_in{*HadoopLogins(), *self->session_.login(), *self->server_.cancellations_};
+      std::string reply;
+      co_await self->server_.service_.Serve(call, self->session_.user(), context, reply, &logged_in);
+      self->session_.Protect(reply, self->output_);
+    }
     --self->running_;
     self->running_bytes_ -= call.request.size();
     if (self->running_ == 0) co_return self->Advance();
@@ -138,6 +174,7 @@ class Server::Connection : public std::enable_shared_from_this<Connection> {
   Server& server_;  // It may be gone once the socket is closed and no call runs.
   Socket socket_;
   asio::steady_timer gathering_{socket_.get_executor()};
+  asio::steady_timer login_check_{socket_.get_executor()};
   RpcSession session_;
   rpc::CallContext context_;
   std::array<char, kReceiveBytes> input_{};
@@ -145,12 +182,27 @@ class Server::Connection : public std::enable_shared_from_this<Connection> {
   size_t sent_ = 0;  // The bytes of output_ that have left.
   size_t running_ = 0;
   size_t running_bytes_ = 0;
+  bool logging_in_ = false;
   bool receiving_ = false;
   bool got_large_batch_ = false;
   bool awaiting_writable_ = false;
   bool advance_posted_ = false;
   bool shut_down_ = false;
 };
+
+Server::Server(LoopThread& loop, Backend& backend, const std::string& host) : loop_(loop), service_(backend), tasks_(loop) {
+  if (HadoopLogins() == nullptr) return;
+  principal_ = login::PrincipalAt(HadoopLogins()->principal(), host);
+  kerberos_work_ = std::make_unique<WorkerPool>(WorkerPool::Options{.name = "kerberos"});
+  cancellations_ = std::make_unique<WorkerPool>(WorkerPool::Options{.name = "cancel", .threads = 1, .queue_limit = 64});
+}
+
+RpcSession Server::NewSession(std::string peer_address) const {
+  const login::Logins* const logins = HadoopLogins();
+  if (logins == nullptr) return RpcSession(net::WireSecurity::InUse() != nullptr);
+  const auto find_token = [logins](std::string_view identifier) { return FindDelegationToken(*logins, identifier); };
+  return RpcSession(RpcLogin::Options{*logins, find_token, principal_, std::move(peer_address)});
+}
 
 void Server::Adopt(int fd, std::string_view received) {
   Connection::Socket socket(loop_.context().get_executor());
@@ -165,6 +217,7 @@ void Server::Adopt(int fd, std::string_view received) {
   if (error) return;  // The peer has gone already.
   const auto connection = std::make_shared<Connection>(*this, std::move(socket), peer);
   connections_.insert(connection);
+  if (net::WireSecurity::InUse() != nullptr) connection->WatchLogin();
   connection->Take(received);
 }
 

@@ -10,13 +10,15 @@
 #include <unordered_set>
 
 #include "common/runtime/task_group.h"
+#include "common/runtime/worker_pool.h"
 #include "dfs/hadoop_rpc/namenode/service.h"
 
 namespace tusk::dfs::hadoop {
 
 class Server {
  public:
-  Server(LoopThread& loop, Backend& backend) : loop_(loop), service_(backend), tasks_(loop) {}
+  // `host` is where the NameNode listens, and completes its Kerberos principal.
+  Server(LoopThread& loop, Backend& backend, const std::string& host);
 
   // Takes ownership of a connected socket, from which `received` has been read.
   void Adopt(int fd, std::string_view received);
@@ -25,9 +27,13 @@ class Server {
 
  private:
   class Connection;
+  RpcSession NewSession(std::string peer_address) const;
 
   LoopThread& loop_;
   Service service_;
+  std::string principal_;
+  // Only with logins. Cancellations wait for the log, which must not delay Kerberos.
+  std::unique_ptr<WorkerPool> kerberos_work_, cancellations_;
   TaskGroup tasks_;
   std::unordered_set<std::shared_ptr<Connection>> connections_;
 };

@@ -14,8 +14,8 @@ constexpr size_t kMaxErrorBytes = 32 << 10;  // Messages quote parts of the requ
 
 Handlers ClientHandlers() {
   Handlers all;
-  for (const auto topic :
-       {ReadHandlers, NameHandlers, WriteHandlers, AttributeHandlers, SnapshotHandlers, AdminHandlers, CorruptFileHandlers}) {
+  for (const auto topic : {ReadHandlers, NameHandlers, WriteHandlers, AttributeHandlers, SnapshotHandlers, AdminHandlers,
+                           CorruptFileHandlers, TokenHandlers}) {
     all.merge(topic());
   }
   return all;
@@ -42,10 +42,12 @@ bool SuggestsFailover(const Status& status) {
 
 }  // namespace
 
-Task<void> Service::Serve(const RpcCall& rpc, const std::string& user, const rpc::CallContext& context, std::string& out) {
+Task<void> Service::Serve(const RpcCall& rpc, const std::string& user, const rpc::CallContext& context, std::string& out,
+                          const LoggedIn* logged_in) {
   const Handler* const handler = FindHandler(rpc);
   if (handler == nullptr) co_return AppendNoSuchMethod(rpc, "NameNode", out);
   Call call(backend_, synced_lengths_, rpc, user, context);
+  call.logged_in = logged_in;
   Status status;
   if (user.empty()) {
     status = Status(Code::kPermissionDenied, "the connection names no user; set HADOOP_USER_NAME");

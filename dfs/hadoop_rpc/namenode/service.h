@@ -15,12 +15,15 @@ namespace tusk::dfs::hadoop {
 inline constexpr std::string_view kClientProtocol = "org.apache.hadoop.hdfs.protocol.ClientProtocol";
 inline constexpr std::string_view kHaServiceProtocol = "org.apache.hadoop.ha.HAServiceProtocol";
 
+struct LoggedIn;
+
 class Service {
  public:
   explicit Service(Backend& backend) : backend_(backend), synced_lengths_(backend) {}
 
   // Appends exactly one reply to `out`, in one step at its end. The arguments must stay valid until then.
-  Task<void> Serve(const RpcCall& rpc, const std::string& user, const rpc::CallContext& context, std::string& out);
+  Task<void> Serve(const RpcCall& rpc, const std::string& user, const rpc::CallContext& context, std::string& out,
+                   const LoggedIn* logged_in = nullptr);
 
  private:
   Backend& backend_;

@@ -4,6 +4,7 @@
 #include "dfs/hadoop_rpc/namenode/file_status.h"
 #include "dfs/hadoop_rpc/namenode/handlers.h"
 #include "dfs/protocol/path.h"
+#include "dfs/protocol/snapshot_listing.h"
 
 namespace tusk::dfs::hadoop {
 namespace {
@@ -57,14 +58,56 @@ Task<Status> GetSnapshotListing(Call& call, const proto::TextMessage& request, p
   co_return OkStatus();
 }
 
+Task<Status> RunSnapshotDiff(Call& call, const std::string& root, const std::string& from, const std::string& to) {
+  auto diff = call.Begin(kSnapshotDiff);
+  diff.setPath(call.Path(root));
+  diff.setFrom(TextOf(from));
+  diff.setTo(TextOf(to));
+  return call.Run();
+}
+
+struct ListedChange {
+  enum class Kind { kModified, kCreated, kDeleted, kRenamed };  // As on the wire.
+  Kind kind;
+  std::string path, target;
+};
+
+void FillDiffListing(const std::vector<ListedChange>& changes, proto::SnapshotDiffListing& listing) {
+  using Kind = ListedChange::Kind;
+  const std::vector<size_t> directories = DirectoryNumbersOf(changes);
+  for (size_t i = 0; i < changes.size(); ++i) {
+    const Kind kind = changes[i].kind;
+    auto& entry = kind == Kind::kModified  ? *listing.add_modified_entries()
+                  : kind == Kind::kCreated ? *listing.add_created_entries()
+                                           : *listing.add_deleted_entries();
+    entry.set_fullpath(changes[i].path);
+    entry.set_dir_id(directories[i]);
+    entry.set_file_id(i + 1);
+    entry.set_is_reference(kind == Kind::kModified || kind == Kind::kRenamed);
+    if (kind == Kind::kRenamed) entry.set_target_path(changes[i].target);
+  }
+  listing.set_is_from_earlier(true);
+  listing.mutable_cursor()->set_start_path("");
+  listing.mutable_cursor()->set_index(-1);
+}
+
+// The first page has the whole diff.
+Task<Status> GetSnapshotDiffListing(Call& call, const proto::GetSnapshotDiffListingRequest& request,
+                                    proto::GetSnapshotDiffListingResponse& response) {
+  if (request.has_cursor() && (!request.cursor().start_path().empty() || request.cursor().index() != -1))
+    co_return InvalidArgument("the cursor of the snapshot diff is not one of Tusk's; begin with an empty path and the index -1");
+  TUSK_CO_TRY(co_await RunSnapshotDiff(call, request.snapshot_root(), request.from_snapshot(), request.to_snapshot()));
+  std::vector<ListedChange> changes;
+  for (const auto entry : call.Reply(kSnapshotDiff).getEntries())
+    changes.push_back({static_cast<ListedChange::Kind>(entry.getKind()), StringOf(entry.getPath()), StringOf(entry.getTarget())});
+  FillDiffListing(changes, *response.mutable_diff_report());
+  co_return OkStatus();
+}
+
 Task<Status> GetSnapshotDiffReport(Call& call, const proto::TextTriple& request, proto::GetSnapshotDiffReportResponse& response) {
   using Kind = wire::SnapshotDiffReply::Entry::Kind;
   static constexpr std::array kLabels = {"M", "+", "-", "R"};  // In the order of Kind.
-  auto diff = call.Begin(kSnapshotDiff);
-  diff.setPath(call.Path(request.first()));
-  diff.setFrom(TextOf(request.second()));
-  diff.setTo(TextOf(request.third()));
-  TUSK_CO_TRY(co_await call.Run());
+  TUSK_CO_TRY(co_await RunSnapshotDiff(call, request.first(), request.second(), request.third()));
   proto::SnapshotDiffReport& report = *response.mutable_diff_report();
   report.set_snapshot_root(request.first());
   report.set_from_snapshot(request.second());
@@ -89,6 +132,7 @@ Handlers SnapshotHandlers() {
           {"deleteSnapshot", Handle<ChangeSnapshots<SnapshotAction::DELETE>>(kKind)},
           {"getSnapshottableDirListing", Handle<GetSnapshottableDirListing>(kKind)},
           {"getSnapshotListing", Handle<GetSnapshotListing>(kKind)},
+          {"getSnapshotDiffReportListing", Handle<GetSnapshotDiffListing>(kKind)},
           {"getSnapshotDiffReport", Handle<GetSnapshotDiffReport>(kKind)}};
 }
 

@@ -16,6 +16,7 @@ namespace {
 
 constexpr uint32_t kCreateFlag = 1;
 constexpr uint32_t kOverwriteFlag = 2;
+constexpr int kNoLocalRackFlag = 3;
 constexpr std::chrono::milliseconds kTruncationPoll{10}, kTruncationPatience{30'000};
 
 Task<Status> RunCreate(Call& call, const proto::CreateRequest& request, unsigned step) {
@@ -135,13 +136,15 @@ void SetNodeIds(const google::protobuf::RepeatedPtrField<proto::DatanodeInfo>& n
 }
 
 Task<Status> AddBlock(Call& call, const proto::AddBlockRequest& request, proto::LocatedBlockResponse& response) {
+  if (std::ranges::count(request.flags(), kNoLocalRackFlag) > 0)
+    co_return Status(Code::kUnimplemented, "cannot write " + request.src() + " with the flag NO_LOCAL_RACK; use NO_LOCAL_WRITE");
   TUSK_CO_ASSIGN(const InodeId file, co_await FindWritten(call, request.file_id(), request.src()));
   call.ActAs(request.client_name());
   auto add = call.BeginOnce(kAddBlock);
   add.setInode(file.value());
   ToWire(FromProto(request.previous()), add.initPrevious());
   SetNodeIds(request.exclude_nodes(), add.initExclude(static_cast<unsigned>(request.exclude_nodes_size())));
-  // The first replica goes to the writer's host. Both of HDFS's flags ask not to prefer that host.
+  // The first replica goes to the writer's host. The other two flags ask not to prefer that host.
   if (request.favored_nodes_size() > 0) {
     const std::string host = request.favored_nodes(0).substr(0, request.favored_nodes(0).rfind(':'));
     add.getCaller().setHost(TextOf(host));

@@ -18,7 +18,8 @@ constexpr size_t kMaxTextBytes = 32 << 10;         // of one field: paths are sh
 constexpr size_t kWriteBytes = 1 << 20;            // the file is turned over between writes
 
 // In the buffer: this, then the bytes of the texts. Only this process reads it.
-constexpr std::array kTexts = {&AuditRecord::user, &AuditRecord::ip, &AuditRecord::via, &AuditRecord::src, &AuditRecord::dst};
+constexpr std::array kTexts = {&AuditRecord::user, &AuditRecord::ip,  &AuditRecord::via,
+                               &AuditRecord::src,  &AuditRecord::dst, &AuditRecord::real_user};
 struct Packed {
   AuditRecord record;
   std::array<uint32_t, kTexts.size()> bytes;

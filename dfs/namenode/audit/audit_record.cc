@@ -53,7 +53,8 @@ void AppendField(std::string_view name, std::string_view value, std::string* out
 void AppendJson(const AuditRecord& record, std::string* out) {
   JsonWriter json(out);
   json.Object([&] {
-    json.AddUnlessEmpty("ts", AuditTimeText(record.wall_ms), "user", record.user, "ip", record.ip, "via", record.via);
+    json.AddUnlessEmpty("ts", AuditTimeText(record.wall_ms), "user", record.user, "real_user", record.real_user);
+    json.AddUnlessEmpty("ip", record.ip, "via", record.via);
     json.AddUnlessEmpty("cmd", record.cmd, "src", record.src, "dst", record.dst, "inode", record.inode);
     json.AddUnlessEmpty("permission", Octal(record.mode), "allowed", record.result != Code::kPermissionDenied);
     json.AddUnlessEmpty("result", CodeName(record.result));
@@ -69,7 +70,8 @@ void AppendHdfs(const AuditRecord& record, std::string* out) {
   const std::string_view time = AuditTimeText(record.wall_ms);
   out->append(time.substr(0, 10)).append(" ").append(time.substr(11, 8)).append(",").append(time.substr(20, 3));
   out->append(" INFO FSNamesystem.audit: allowed=").append(denied ? "false" : "true");
-  AppendField("ugi", std::string(record.user) + " (auth:SIMPLE)", out);
+  const std::string proxy = record.real_user.empty() ? "" : " (auth:PROXY) via " + std::string(record.real_user);
+  AppendField("ugi", std::string(record.user) + proxy + " (auth:SIMPLE)", out);
   AppendField("ip", "/" + std::string(record.ip), out);
   AppendField("cmd", record.cmd, out);
   AppendField("src", record.src, out);

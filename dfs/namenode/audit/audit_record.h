@@ -31,6 +31,7 @@ struct AuditRecord {
   std::string_view via = {};  // of the gateway that asked for them; empty: they asked themselves
   std::string_view src = {};
   std::string_view dst = {};
+  std::string_view real_user = {};  // the proxy user who acted for `user`
 };
 
 void AppendJson(const AuditRecord& record, std::string* out);
