@@ -65,7 +65,9 @@ Result<std::unique_ptr<PostgresConnection>> ConnectToGateway(const config::Confi
   const char* const owner = std::getenv("TUSK_FLOW_OWNER");
   address.user = owner != nullptr ? owner : LoginName();
   TUSK_ASSIGN(address.password, security::TokenFor(address.user, config));
-  address.options = {{"application_name", "tusk sqoop"}, {"sslmode", address.password.empty() ? "prefer" : "require"}};
+  address.options = {{"application_name", "tusk sqoop"},
+                     {"sslmode", address.password.empty() ? "prefer" : "require"},
+                     {"gssencmode", "disable"}};
   for (size_t i = 0;; ++i) {
     address.host = gateways.at(i).host;
     address.port = gateways[i].port;

@@ -20,6 +20,7 @@
 #include "common/net/wire_security.h"
 #include "common/runtime/loop_thread.h"
 #include "common/runtime/task_group.h"
+#include "common/runtime/worker_pool.h"
 #include "common/text/ascii.h"
 #include "dfs/protocol/settings.h"
 #include "sqlgateway/server/gateway/background_process.h"
@@ -148,6 +149,7 @@ struct Gateway::Impl {
   StatementHistory past;
 
   std::optional<BackgroundProcess> views, subscription_process;
+  std::optional<WorkerPool> login_work;
   std::once_flag stopped;
 };
 
@@ -179,6 +181,14 @@ Status Gateway::Impl::Open() {
   } else if (authentication != "trust") {
     return InvalidArgument("sql.authentication is trust or scram-sha-256, not \"" + authentication + "\"");
   }
+  rules.logins = login::Logins::InUse();
+  if (rules.logins != nullptr) login_work.emplace(WorkerPool::Options{.name = "logins", .threads = 8, .queue_limit = 256});
+  const auto run_blocking = [this](std::function<void()> work, std::function<void()> then) {
+    return login_work->TrySubmit([this, work = std::move(work), then = std::move(then)]() mutable {
+      work();
+      boost::asio::post(loop.context(), std::move(then));
+    });
+  };
   dependencies = std::make_unique<Session::Dependencies>(
       Session::Dependencies{.buffer = buffer,
                             .workers = workers,
@@ -194,7 +204,8 @@ Status Gateway::Impl::Open() {
                                   past.Add(activity);
                                   if (IsAtWork(activity)) compactor.Yield();
                                 },
-                            .closed = [this](Session& session) { Forget(session); }});
+                            .closed = [this](Session& session) { Forget(session); },
+                            .run_blocking = run_blocking});
 
   TUSK_ASSIGN(endpoint, net::ParseEndpoint(config.Get(kGatewayAddress)));
   TUSK_ASSIGN(http_endpoint, net::ParseEndpoint(config.Get(kGatewayHttpAddress)));
@@ -396,6 +407,7 @@ void Gateway::Impl::Stop() {
     if (views) views->Stop();
     if (subscription_process) subscription_process->Stop();
     http.Stop();
+    if (login_work) login_work->Stop();
     tasks.CancelAndWait();
     workers.Stop();
     loop.CallBlocking([] { return true; });  // behind the handlers of closed sockets

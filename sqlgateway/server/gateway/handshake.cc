@@ -9,8 +9,9 @@ namespace tusk::sql::gateway {
 namespace {
 
 constexpr size_t kMaxPasswordBytes = 10'000;
+constexpr size_t kMaxTicketBytes = kWholeBytes - 1;  // Also for a JWT.
 constexpr uint32_t kVersion = 3 << 16;
-constexpr uint32_t kOk = 0, kPlainPassword = 3, kSasl = 10, kSaslContinue = 11, kSaslFinal = 12;
+constexpr uint32_t kOk = 0, kPlainPassword = 3, kGssStart = 7, kGssContinue = 8, kSasl = 10, kSaslContinue = 11, kSaslFinal = 12;
 
 std::string Authentication(uint32_t kind, std::string_view data = {}) {
   std::string body;
@@ -48,8 +49,8 @@ Handshake::Next Handshake::Take(const Rules& rules, std::string_view bytes, size
   for (;;) {
     size_t size = 0;
     const std::string_view rest = bytes.substr(*done);
-    const Next next =
-        scram_ == nullptr && !awaits_password_ ? TakeStart(rules, rest, &size, out) : TakePassword(rules, rest, &size, out);
+    const Next next = scram_ == nullptr && kerberos_ == nullptr && !awaits_password_ ? TakeStart(rules, rest, &size, out)
+                                                                                     : TakePassword(rules, rest, &size, out);
     *done += size;
     if (next != Next::kMore || size == 0) return next;
   }
@@ -78,6 +79,13 @@ Handshake::Next Handshake::TakeStart(const Rules& rules, std::string_view bytes,
     case StartupPacket::Kind::kSession: break;
   }
   if (packet_.minor > 0 || !packet_.unknown.empty()) *out += Negotiate(packet_);
+  // The server must choose the method. A client asks for GSS encryption only if it has a ticket.
+  if (asked_for_gss_ && rules.logins != nullptr && !rules.logins->keytab().empty()) {
+    if (!encrypted_) return Refuse(sqlstate::kWrongPassword, "this gateway takes tickets in TLS alone; set sslmode=require", out);
+    kerberos_ = std::make_unique<login::KerberosAcceptor>(rules.logins->keytab());
+    *out += Authentication(kGssStart);
+    return Next::kMore;
+  }
   if (rules.check_password) {
     if (!encrypted_)
       return Refuse(sqlstate::kWrongPassword, "this gateway takes passwords in TLS alone; set sslmode=require", out);
@@ -98,18 +106,23 @@ Handshake::Next Handshake::TakeStart(const Rules& rules, std::string_view bytes,
 Handshake::Next Handshake::TakePassword(const Rules& rules, std::string_view bytes, size_t* done, std::string* out) {
   if (bytes.size() < kHeadBytes) return Next::kMore;
   const size_t length = BigEndian32(bytes.substr(1));
-  if (bytes[0] != 'p' || length < kHeadBytes - 1 || length > kMaxPasswordBytes) {
+  if (bytes[0] != 'p' || length < kHeadBytes - 1 || length > (rules.logins != nullptr ? kMaxTicketBytes : kMaxPasswordBytes)) {
     return Refuse(sqlstate::kProtocol, "a password was expected", out);
   }
   if (bytes.size() < length + 1) return Next::kMore;
   *done = length + 1;
   const std::string_view body = bytes.substr(kHeadBytes, length + 1 - kHeadBytes);
+  const std::string password(body.substr(0, body.find('\0')));
+  if (kerberos_ != nullptr || (awaits_password_ && rules.logins != nullptr && rules.logins->TakesPassword(password))) {
+    unchecked_ = kerberos_ != nullptr ? body : password;
+    return Next::kBlocked;
+  }
   if (awaits_password_) {
-    if (!rules.check_password(packet_.user, std::string(body.substr(0, body.find('\0')))))
+    if (!rules.check_password(packet_.user, password))
       return Refuse(sqlstate::kWrongPassword,
                     "the password of \"" + packet_.user + "\" is no token of that user, or has expired or been revoked", out);
     awaits_password_ = false;
-    token_ = body.substr(0, body.find('\0'));
+    if (const auto token = net::ParseToken(password); token.ok()) token_ = token->identity;
     *out += Authentication(kOk);
     return Next::kSession;
   }
@@ -125,6 +138,27 @@ Handshake::Next Handshake::TakePassword(const Rules& rules, std::string_view byt
   if (is_first) return Next::kMore;
   *out += Authentication(kOk);
   scram_.reset();
+  return Next::kSession;
+}
+
+Handshake::Next Handshake::RunBlockedStep(const Rules& rules, std::string* out) {
+  if (kerberos_ == nullptr) return Admit(rules.logins->WithPassword(packet_.user, unchecked_), out);
+  const auto reply = kerberos_->Accept(unchecked_);
+  if (!reply.ok()) return Admit(reply.status(), out);
+  if (!reply->empty()) *out += Authentication(kGssContinue, *reply);
+  return kerberos_->principal().empty() ? Next::kMore : Admit(rules.logins->WithPrincipal(kerberos_->principal()), out);
+}
+
+Handshake::Next Handshake::Admit(const Result<login::Login>& login, std::string* out) {
+  if (!login.ok()) return Refuse(sqlstate::kWrongPassword, login.status().message(), out);
+  if (login->token.user != packet_.user) {
+    return Refuse(sqlstate::kWrongPassword,
+                  "the ticket is that of " + login->token.user + ", not of " + packet_.user +
+                      "; log in with that name, or set gssencmode=disable to use a password",
+                  out);
+  }
+  token_ = login->token;
+  *out += Authentication(kOk);
   return Next::kSession;
 }
 

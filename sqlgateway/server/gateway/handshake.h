@@ -9,6 +9,8 @@
 #include <string>
 #include <string_view>
 
+#include "common/login/kerberos.h"
+#include "common/login/logins.h"
 #include "sqlgateway/server/gateway/scram.h"
 #include "sqlgateway/server/gateway/startup_packet.h"
 #include "sqlgateway/server/gateway/users.h"
@@ -22,27 +24,35 @@ class Handshake {
     std::shared_ptr<const Users> users = nullptr;  // null: everybody is trusted, unless there is
     // a function that checks a password, which the client sends as it is, and therefore in TLS alone.
     std::function<bool(const std::string& user, const std::string& password)> check_password = {};
+    const login::Logins* logins = nullptr;  // Kerberos and further kinds of passwords
   };
   enum class Next {
-    kMore,    // bytes of the client
-    kTls,     // the client's next bytes are TLS's
-    kCancel,  // packet() says what; nothing follows
+    kMore,     // bytes of the client
+    kTls,      // the client's next bytes are TLS's
+    kCancel,   // packet() says what; nothing follows
+    kBlocked,  // RunBlockedStep comes next
     kSession,
     kEnd  // refused, or of no use
   };
   // What is to be sent is appended to `out`. `done`: how many bytes this has taken; the rest must come again.
   Next Take(const Rules& rules, std::string_view bytes, size_t* done, std::string* out);
+  // Checks a ticket or a password, which may take seconds. Any thread may do that.
+  Next RunBlockedStep(const Rules& rules, std::string* out);
 
   const StartupPacket& packet() const { return packet_; }
-  const std::string& token() const { return token_; }  // the password that the password check has accepted, if any
+  // The token that the login stands for, if any.
+  const std::optional<net::Identity>& token() const { return token_; }
 
  private:
   Next TakeStart(const Rules& rules, std::string_view bytes, size_t* done, std::string* out);
   Next TakePassword(const Rules& rules, std::string_view bytes, size_t* done, std::string* out);
+  Next Admit(const Result<login::Login>& login, std::string* out);
   Next Refuse(std::string_view code, const std::string& why, std::string* out) const;
 
   StartupPacket packet_;
-  std::string token_;
+  std::optional<net::Identity> token_;
+  std::string unchecked_;  // the ticket or password for RunBlockedStep
+  std::unique_ptr<login::KerberosAcceptor> kerberos_;
   bool encrypted_ = false, awaits_password_ = false;  // awaits_password_: a cleartext password is expected
   bool asked_for_tls_ = false, asked_for_gss_ = false;
   std::unique_ptr<ScramServer> scram_;  // while a password is awaited

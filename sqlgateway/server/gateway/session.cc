@@ -92,7 +92,7 @@ void Session::OnTerminate() {
 // --- From the client
 
 void Session::WaitToRead() {
-  if (phase_ == Phase::kClosed || reading_ || HasSentTerminate()) return;
+  if (phase_ == Phase::kClosed || phase_ == Phase::kCheckingLogin || reading_ || HasSentTerminate()) return;
   const bool is_held_up = worker_ != nullptr ? worker_->full() : waiting_ && scanner_.inside();
   if (is_held_up || kept_.size() >= kWholeBytes) return;
   reading_ = true;
@@ -121,8 +121,27 @@ void Session::ContinueHandshake(std::string_view text) {
   std::string out;
   const Handshake::Next next = handshake_->Take(dependencies_.rules, text, &done, &out);
   SharedReadBuffer::Keep(text, done, &kept_);
+  OnHandshakeStep(next, std::move(out));
+}
+
+void Session::CheckLogin() {
+  if (phase_ == Phase::kClosed) return;
+  phase_ = Phase::kCheckingLogin;
+  const auto step = std::make_shared<std::pair<Handshake::Next, std::string>>();
+  const auto check = [this, step] { step->first = handshake_->RunBlockedStep(dependencies_.rules, &step->second); };
+  const auto go_on = [self = shared_from_this(), step] {
+    if (self->phase_ == Phase::kClosed) return;
+    self->phase_ = Phase::kHandshake;
+    self->OnHandshakeStep(step->first, step->second);
+    self->WaitToRead();
+  };
+  if (!dependencies_.run_blocking(check, go_on)) End({"53300", "too many logins are waiting; try again"});
+}
+
+void Session::OnHandshakeStep(Handshake::Next next, std::string out) {
   if (next == Handshake::Next::kSession) return Open(std::move(out));
   Send(out);
+  if (next == Handshake::Next::kBlocked) CheckLogin();
   if (next == Handshake::Next::kTls) socket_.BeginTls(dependencies_.tls);
   if (next == Handshake::Next::kCancel) dependencies_.cancel(handshake_->packet().process, handshake_->packet().key);
   if (next == Handshake::Next::kCancel || next == Handshake::Next::kEnd) Close();
@@ -132,7 +151,7 @@ void Session::Open(std::string out) {
   if (const auto refusal = dependencies_.admit()) return End(*refusal);
   admitted_ = true;
   const SessionState state = InitialSessionState(handshake_->packet(), socket_.address, process_);
-  if (const auto token = net::ParseToken(handshake_->token()); token.ok()) token_ = token->identity;
+  token_ = handshake_->token();
   handshake_.reset();
   phase_ = Phase::kOpen;
   state_ = Encode(state);

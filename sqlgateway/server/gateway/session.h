@@ -39,6 +39,8 @@ class Session final : public WorkerClient, public std::enable_shared_from_this<S
     std::function<std::optional<SqlError>()> admit;  // why no further session may begin; else it has begun
     std::function<void(const Activity&)> answered;   // a statement has ended
     std::function<void(Session&)> closed;            // last call
+    // Runs `work` on another thread, and then `then` here. Returns false if too much is waiting.
+    std::function<bool(std::function<void()> work, std::function<void()> then)> run_blocking;
   };
   Session(ClientSocket socket, int32_t process, uint32_t key, const Dependencies& dependencies);
 
@@ -77,10 +79,12 @@ class Session final : public WorkerClient, public std::enable_shared_from_this<S
   void OnWorkerEnd() override;
 
  private:
-  enum class Phase { kHandshake, kOpen, kClosed };
+  enum class Phase { kHandshake, kCheckingLogin, kOpen, kClosed };
   void WaitToRead();
   void OnReadable();
   void ContinueHandshake(std::string_view text);
+  void OnHandshakeStep(Handshake::Next next, std::string out);
+  void CheckLogin();
   void Open(std::string out);
   void ForwardToWorker(std::string_view text);
   // Processes the client's bytes that were read earlier and kept.

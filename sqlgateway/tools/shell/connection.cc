@@ -71,6 +71,7 @@ Parameters ParametersOf(const Target& target) {
   if (target.requires_tls && !IsSet("PGSSLMODE")) parameters.emplace_back("sslmode", "require");
   if (!target.token.empty() && !elsewhere) {
     parameters.emplace_back("password", target.token);
+    parameters.emplace_back("gssencmode", "disable");  // Otherwise a Kerberos ticket would take the token's place.
     parameters.emplace_back("sslmode", "require");
   }
   return parameters;
