@@ -2,8 +2,8 @@
 # `tusk` describes the command with this library, and hands over to tusk_distcp, which it looks for beside itself.
 tusk_library(mapreduce_distcp_options SOURCES options.cc DEPS tusk::common_base tusk::common_cli)
 tusk_library(mapreduce_distcp_stores
-  SOURCES dfs_store.cc location.cc s3_store.cc webhdfs_client.cc webhdfs_replies.cc webhdfs_store.cc
-  DEPS tusk::common_base tusk::common_http tusk::common_http_client tusk::common_json tusk::common_rpc tusk::dfs_client tusk::dfs_protocol
+  SOURCES dfs_store.cc location.cc s3_store.cc webhdfs_client.cc webhdfs_login.cc webhdfs_replies.cc webhdfs_store.cc
+  DEPS tusk::common_base tusk::common_http tusk::common_http_client tusk::common_json tusk::common_login tusk::common_rpc tusk::dfs_client tusk::dfs_protocol
        tusk::common_s3 tusk::mapreduce_client)
 tusk_library(mapreduce_distcp
   SOURCES attributes.cc copy.cc deletion.cc digest.cc file_copy.cc filters.cc listing.cc plan.cc snapshot_diff.cc survey.cc

@@ -34,8 +34,8 @@ void CountResults(const WorkList& list, const std::vector<WorkResult>& results, 
 
 Result<std::string> DistCpProgram::Work(MapRun& run, const std::shared_ptr<dfs::FileSystem>& own, std::string_view bytes) const {
   TUSK_ASSIGN(const WorkList list, DecodeWorkList(bytes));
-  TUSK_ASSIGN(const auto from, OpenStore(list.source_cluster, own, list.account));
-  TUSK_ASSIGN(const auto to, OpenStore(list.target_cluster, own, list.account));
+  TUSK_ASSIGN(const auto from, OpenStore(list.source_cluster, own, list.account, list.login));
+  TUSK_ASSIGN(const auto to, OpenStore(list.target_cluster, own, list.account, list.login));
   const bool is_retry = !run.context.task().attempt.ends_with("_0");
   TUSK_ASSIGN(const std::vector<WorkResult> results, DoWork(*from, *to, list, is_retry, [&](double share) {
                 run.progress.Set(share);

@@ -14,12 +14,14 @@
 namespace tusk::mr::distcp {
 namespace {
 
-constexpr uint16_t kWebHdfsPort = 9870;
+constexpr uint16_t kWebHdfsPort = 9870, kSecureWebHdfsPort = 9871;
 constexpr std::chrono::seconds kFirstContactTimeout{10};
 
 Result<std::vector<net::Endpoint>> NameNodesOf(const std::string& cluster) {
-  auto servers = rpc::ParseAddressList(cluster.substr(cluster.find("//") + 2),
-                                       cluster.starts_with("hdfs") ? dfs::kNameNodePort : kWebHdfsPort);
+  auto servers =
+      rpc::ParseAddressList(cluster.substr(cluster.find("//") + 2), cluster.starts_with("hdfs")      ? dfs::kNameNodePort
+                                                                    : cluster.starts_with("webhdfs") ? kWebHdfsPort
+                                                                                                     : kSecureWebHdfsPort);
   if (!servers.ok()) return servers.status().WithContext(cluster);
   return servers;
 }
@@ -46,7 +48,7 @@ Result<Location> ParseLocation(std::string_view word, const dfs::FileSystem& own
     return InvalidArgument(std::string(word) + " is a local path, which tasks cannot reach; use `tusk dfs -put` or `-get`");
   }
   if (scheme == "s3" || scheme == "s3a") return ParseBucketLocation(word);
-  if (!scheme.empty() && scheme != "hdfs" && scheme != "webhdfs") {
+  if (!scheme.empty() && scheme != "hdfs" && scheme != "webhdfs" && scheme != "swebhdfs") {
     return InvalidArgument(scheme + ":// is not supported; write hdfs:// for a Tusk cluster, webhdfs:// for an HDFS, or s3://");
   }
   Location location;
@@ -65,11 +67,11 @@ Result<Location> ParseLocation(std::string_view word, const dfs::FileSystem& own
 }
 
 Result<std::unique_ptr<Store>> OpenStore(const std::string& cluster, std::shared_ptr<dfs::FileSystem> own,
-                                         const s3::Account& account) {
+                                         const s3::Account& account, const WebHdfsLogin& login) {
   if (IsBucket(cluster)) return MakeS3Store(account, cluster.substr(cluster.rfind('/') + 1));
   if (cluster.empty()) return MakeDfsStore(std::move(own));
   TUSK_ASSIGN(std::vector<net::Endpoint> servers, NameNodesOf(cluster));
-  if (cluster.starts_with("webhdfs")) return MakeWebHdfsStore(cluster, std::move(servers), UserOfFileSystem(*own));
+  if (IsWebHdfs(cluster)) return MakeWebHdfsStore(cluster, std::move(servers), UserOfFileSystem(*own), login);
   dfs::ClientOptions options;
   options.namenode = servers.front();
   options.namenodes = std::move(servers);

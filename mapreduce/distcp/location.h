@@ -12,7 +12,7 @@
 namespace tusk::mr::distcp {
 
 struct Location {
-  // "hdfs://AUTHORITY", "webhdfs://AUTHORITY" or "s3://BUCKET", or empty for the cluster that runs the job.
+  // "hdfs://AUTHORITY", "[s]webhdfs://AUTHORITY" or "s3://BUCKET", or empty for the cluster that runs the job.
   std::string cluster;
   // A normalized absolute path, which may be a glob.
   std::string path;
@@ -25,6 +25,6 @@ Result<Location> ParseLocation(std::string_view word, const dfs::FileSystem& own
 inline bool IsBucket(std::string_view cluster) { return cluster.starts_with("s3://"); }
 
 Result<std::unique_ptr<Store>> OpenStore(const std::string& cluster, std::shared_ptr<dfs::FileSystem> own,
-                                         const s3::Account& account = {});
+                                         const s3::Account& account = {}, const WebHdfsLogin& login = {});
 
 }  // namespace tusk::mr::distcp

@@ -68,6 +68,23 @@ Result<std::vector<std::string>> ResolveSources(const Options& options, const co
   return paths;
 }
 
+Result<WebHdfsLogin> ReadLogin(const Options& options, const std::string& source, const std::string& target) {
+  WebHdfsLogin login;
+  if (!options.ca_file.empty()) {
+    if (!source.starts_with("swebhdfs") && !target.starts_with("swebhdfs"))
+      return InvalidArgument("--ca-file is for swebhdfs://");
+    TUSK_ASSIGN(login.authorities, ReadLocalFile(options.ca_file));
+  }
+  if (options.token_file.empty()) return login;
+  if (source == target ? !IsWebHdfs(source) : IsWebHdfs(source) == IsWebHdfs(target))
+    return InvalidArgument("--token-file is for exactly one cluster that is named with swebhdfs:// or webhdfs://");
+  TUSK_ASSIGN(const std::string file, ReadLocalFile(options.token_file));
+  const Result<std::string> token = DelegationParameterOf(file);
+  if (!token.ok()) return token.status().WithContext("cannot use " + options.token_file);
+  login.token = *token;
+  return login;
+}
+
 Result<CopyReport> Copy(Options& options, const config::Config& config) {
   TUSK_ASSIGN(const auto client, dfs::ClientOptions::FromConfig(config));
   options.copy.block_size = client.block_size;
@@ -83,8 +100,9 @@ Result<CopyReport> Copy(Options& options, const config::Config& config) {
     header.options = options.copy;
     TUSK_ASSIGN(header.account, s3::LoadAccount(config));
   }
-  TUSK_ASSIGN(const auto from, OpenStore(header.source_cluster, fs, header.account));
-  TUSK_ASSIGN(const auto to, OpenStore(header.target_cluster, fs, header.account));
+  TUSK_ASSIGN(header.login, ReadLogin(options, header.source_cluster, header.target_cluster));
+  TUSK_ASSIGN(const auto from, OpenStore(header.source_cluster, fs, header.account, header.login));
+  TUSK_ASSIGN(const auto to, OpenStore(header.target_cluster, fs, header.account, header.login));
   CopyRequest request{*from, *to, std::move(sources), target.path, "", options};
   if (!options.atomic_directory.empty()) {
     TUSK_ASSIGN(const Location directory, ParseLocation(options.atomic_directory, *fs));
@@ -95,7 +113,7 @@ Result<CopyReport> Copy(Options& options, const config::Config& config) {
     TUSK_ASSIGN(const std::string text, ReadLocalFile(options.filters_file));
     TUSK_ASSIGN(request.filters, Filters::Parse(text));
   }
-  if (options.diff && header.source_cluster.starts_with("webhdfs://")) {
+  if (options.diff && IsWebHdfs(header.source_cluster)) {
     std::fprintf(stderr,
                  "distcp: warning: HDFS's difference may leave out files that were open when the snapshot %s was taken; to copy "
                  "what they have gained since, run -update -skipcrccheck afterwards\n",

@@ -140,6 +140,8 @@ constexpr Flag kFlags[] = {
     {"-v", "", "Prints each file that is copied, skipped or deleted", SetSwitch<&Options::verbose>},
     {"--compare", "", "Changes nothing, and prints how TARGET differs from SOURCE", SetSwitch<&CopyOptions::compare_only>},
     {"--local", "", "Copies in this process, without a job", SetSwitch<&Options::local>},
+    {"--token-file", "FILE", "The other cluster's delegation token, from `hdfs fetchdt FILE`", SetText<&Options::token_file>},
+    {"--ca-file", "FILE", "The certificates that verify swebhdfs://, as PEM (the system's)", SetText<&Options::ca_file>},
     {"-D", "NAME=VALUE", "A property, such as mapreduce.job.queuename or dfs.replication; before other flags", ParseProperty},
     {"--conf", "FILE", "", SetText<&Options::config_file>},
     {"--set", "SETTING", "",
@@ -160,7 +162,7 @@ constexpr std::pair<std::string_view, std::string_view> kRefusedFlags[] = {
     {"copybuffersize", "the buffers have a fixed size; leave the flag out"},
     {"filelimit", "select files with -f or -filters"},
     {"sizelimit", "select files with -f or -filters"},
-    {"mapredSslConf", "swebhdfs:// is not supported"},
+    {"mapredSslConf", "name the trusted certificates with --ca-file"},
     {"libjars", "no Java class is loaded"},
     {"files", "the tasks need no files"},
     {"archives", "the tasks need no files"},
@@ -254,7 +256,7 @@ cli::CommandTree DescribeCommand() {
       .name = "tusk distcp",
       .about =
           "Copies trees within a cluster or between clusters, as a job.\n\n"
-          "A path is /PATH, hdfs://HOST:PORT/PATH of a Tusk cluster, or webhdfs://HOST:PORT/PATH of an HDFS.",
+          "A path is /PATH, hdfs://HOST:PORT/PATH of a Tusk cluster, or [s]webhdfs://HOST:PORT/PATH of an HDFS.",
       .examples =
           "Examples:\n  tusk distcp /data /backup\n  tusk distcp -update -delete -p webhdfs://old:9870/data /data\n"
           "  tusk distcp --compare -p webhdfs://old:9870/data /data",

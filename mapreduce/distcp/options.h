@@ -54,7 +54,7 @@ struct SnapshotPair {
 struct Options {
   std::vector<std::string> sources;
   std::string target;
-  std::string source_list, filters_file, atomic_directory;
+  std::string source_list, filters_file, token_file, ca_file, atomic_directory;
   bool update = false, overwrite = false, delete_missing = false, append = false, atomic = false, update_root = false;
   bool verbose = false, local = false, help = false;
   std::optional<SnapshotPair> diff;

@@ -15,6 +15,7 @@
 #include "common/s3/account.h"
 #include "dfs/client/atomic_file.h"
 #include "dfs/client/file_system.h"
+#include "mapreduce/distcp/webhdfs_login.h"
 
 namespace tusk::mr::distcp {
 
@@ -76,7 +77,8 @@ class Store {
 std::unique_ptr<Store> MakeDfsStore(std::shared_ptr<dfs::FileSystem> fs);
 
 // `servers` are the HTTP addresses of the NameNodes, of which one is active. `user` is sent as user.name.
-std::unique_ptr<Store> MakeWebHdfsStore(std::string uri, std::vector<net::Endpoint> servers, std::string user);
+Result<std::unique_ptr<Store>> MakeWebHdfsStore(std::string uri, std::vector<net::Endpoint> servers, const std::string& user,
+                                                const WebHdfsLogin& login);
 
 std::unique_ptr<Store> MakeS3Store(s3::Account account, std::string bucket);
 

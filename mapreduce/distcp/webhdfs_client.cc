@@ -5,6 +5,7 @@
 
 #include "common/base/random.h"
 #include "common/base/try.h"
+#include "common/http/https_client.h"
 #include "common/http/url.h"
 #include "common/rpc/backoff.h"
 #include "mapreduce/distcp/webhdfs_replies.h"
@@ -25,19 +26,26 @@ constexpr http::ClientOptions kWebHdfsHttpOptions{
 bool IsHttpSuccess(int status) { return status / 100 == 2; }
 
 // An unknown host is kNotFound for a socket, which callers would take for a missing file.
-Result<http::ClientConnection> ConnectToWebHdfs(const net::Endpoint& server) {
-  auto connection = http::ClientConnection::Open(server, kWebHdfsHttpOptions);
+Result<http::ClientConnection> ConnectToWebHdfs(const net::Endpoint& server, const http::Trust& trust) {
+  auto connection = trust ? http::ClientConnection::OpenTls(server, trust, kWebHdfsHttpOptions)
+                          : http::ClientConnection::Open(server, kWebHdfsHttpOptions);
+  if (connection.status().code() == Code::kPermissionDenied)
+    return Status(Code::kPermissionDenied, connection.status().message() + " with --ca-file");
   if (!connection.ok()) return Unavailable(connection.status().message());
   return connection;
 }
 
 // HDFS normalizes the path in a redirect to Unicode's NFC, which makes it the name of another file. So the path that was asked
 // for takes its place.
-Result<http::ServerAndTarget> DataNodeOf(const http::ClientResponse& redirect, const WebHdfsRequest& request) {
-  TUSK_ASSIGN(http::ServerAndTarget datanode, http::SplitHttpUrl(redirect.location));
+Result<http::ServerAndTarget> DataNodeOf(const http::ClientResponse& redirect, const WebHdfsRequest& request, bool uses_tls) {
+  const std::string without_token = redirect.location.substr(0, redirect.location.find('?'));
+  if (!without_token.starts_with(uses_tls ? "https://" : "http://"))
+    return IoError("the server redirects to " + without_token + "; write swebhdfs:// for HTTPS, and webhdfs:// for HTTP");
+  TUSK_ASSIGN(http::ServerAndTarget datanode,
+              uses_tls ? http::SplitHttpsUrl(redirect.location) : http::SplitHttpUrl(redirect.location));
   if (std::ranges::all_of(request.path, [](char byte) { return static_cast<unsigned char>(byte) < 0x80; })) return datanode;
   const size_t prefix = datanode.target.find(kWebHdfsPrefix), query = datanode.target.find('?');
-  if (prefix >= query) return IoError("the redirect for " + request.path + " is not a URL of WebHDFS: " + redirect.location);
+  if (prefix >= query) return IoError("the redirect for " + request.path + " is not a URL of WebHDFS: " + without_token);
   const size_t path = prefix + kWebHdfsPrefix.size();
   datanode.target.replace(path, query - path, http::PercentEncode(request.path, "/"));
   return datanode;
@@ -56,12 +64,12 @@ Result<http::ClientConnection> WebHdfsClient::TakeConnection(size_t server) {
       return connection;
     }
   }
-  return ConnectToWebHdfs(servers_[server]);
+  return ConnectToWebHdfs(servers_[server], trust_);
 }
 
 Result<http::ClientResponse> WebHdfsClient::AskActiveNameNode(const WebHdfsRequest& request, const Consumer& consumer) {
-  std::string target = std::string(kWebHdfsPrefix) + http::PercentEncode(request.path, "/") + "?op=" + request.operation +
-                       "&user.name=" + http::PercentEncode(user_, "");
+  std::string target =
+      std::string(kWebHdfsPrefix) + http::PercentEncode(request.path, "/") + "?op=" + request.operation + "&" + credential_;
   for (const auto& [name, value] : request.parameters) target += "&" + name + "=" + http::PercentEncode(value, "");
   bool consumed = false, stopped = false;
   const Consumer watched = [&](std::string_view bytes) {
@@ -100,8 +108,8 @@ Result<http::ClientResponse> WebHdfsClient::AskActiveNameNode(const WebHdfsReque
 Result<std::string> WebHdfsClient::CallAndFollow(const WebHdfsRequest& request, const Consumer& consumer) {
   TUSK_ASSIGN(http::ClientResponse response, AskActiveNameNode(request, consumer));
   if (response.status == kHttpTemporaryRedirect) {
-    TUSK_ASSIGN(const http::ServerAndTarget datanode, DataNodeOf(response, request));
-    TUSK_ASSIGN(http::ClientConnection connection, ConnectToWebHdfs(datanode.server));
+    TUSK_ASSIGN(const http::ServerAndTarget datanode, DataNodeOf(response, request, trust_ != nullptr));
+    TUSK_ASSIGN(http::ClientConnection connection, ConnectToWebHdfs(datanode.server, trust_));
     TUSK_ASSIGN(response, connection.Send({.method = request.method, .target = datanode.target}, consumer));
   }
   if (!IsHttpSuccess(response.status)) return ParseErrorReply(response.status, response.body);
@@ -122,8 +130,8 @@ Status WebHdfsClient::Download(const WebHdfsRequest& request, const Sink& sink) 
 Status WebHdfsClient::Upload(const WebHdfsRequest& request, const Producer& producer) {
   TUSK_ASSIGN(const http::ClientResponse redirect, AskActiveNameNode(request, nullptr));
   if (redirect.status != kHttpTemporaryRedirect) return IoError("the server names no DataNode for " + request.operation);
-  TUSK_ASSIGN(const http::ServerAndTarget datanode, DataNodeOf(redirect, request));
-  TUSK_ASSIGN(http::ClientConnection connection, ConnectToWebHdfs(datanode.server));
+  TUSK_ASSIGN(const http::ServerAndTarget datanode, DataNodeOf(redirect, request, trust_ != nullptr));
+  TUSK_ASSIGN(http::ClientConnection connection, ConnectToWebHdfs(datanode.server, trust_));
   const http::ClientRequest upload{
       .method = request.method, .target = datanode.target, .headers = {{"Content-Type", "application/octet-stream"}}};
   TUSK_ASSIGN(const http::ClientResponse response, connection.Upload(upload, producer));

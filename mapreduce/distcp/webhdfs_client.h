@@ -22,7 +22,9 @@ struct WebHdfsRequest {
 
 class WebHdfsClient {
  public:
-  WebHdfsClient(std::vector<net::Endpoint> servers, std::string user) : servers_(std::move(servers)), user_(std::move(user)) {}
+  // `credential` is a parameter of every request. With `trust`, all connections use TLS.
+  WebHdfsClient(std::vector<net::Endpoint> servers, std::string credential, http::Trust trust)
+      : servers_(std::move(servers)), credential_(std::move(credential)), trust_(std::move(trust)) {}
 
   // Returns the body of the reply.
   Result<std::string> Call(const WebHdfsRequest& request);
@@ -43,7 +45,8 @@ class WebHdfsClient {
   Result<http::ClientConnection> TakeConnection(size_t server);
 
   const std::vector<net::Endpoint> servers_;
-  const std::string user_;
+  const std::string credential_;
+  const http::Trust trust_;
   std::atomic<size_t> active_{0};
   std::mutex mutex_;
   std::vector<IdleConnection> idle_;

@@ -178,10 +178,14 @@ Status ParseErrorReply(int http_status, std::string_view body) {
     // A Java stack trace may follow the first line.
     return std::pair(TextMember(remote, "exception"), message.substr(0, std::min(message.find('\n'), kMaxErrorMessageBytes)));
   });
+  // A standby cannot check a delegation token.
+  if (exception.ok() && exception->first == "SecurityException" &&
+      exception->second.find("StandbyException") != std::string::npos)
+    return Unavailable(exception->second);
   if (exception.ok()) return Status(CodeOfException(exception->first), exception->first + ": " + exception->second);
   if (http_status == 401) {
     return Status(Code::kPermissionDenied,
-                  "the server asks for authentication, and Tusk has no Kerberos; run Hadoop's distcp on that cluster instead");
+                  "the server asks for authentication; run `hdfs fetchdt FILE` there, and add --token-file FILE");
   }
   return IoError("the reply has the HTTP status " + std::to_string(http_status) +
                  " and is not WebHDFS's; check that the port is the NameNode's HTTP port");

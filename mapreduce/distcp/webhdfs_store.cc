@@ -3,6 +3,7 @@
 #include <charconv>
 
 #include "common/base/try.h"
+#include "common/http/url.h"
 #include "mapreduce/distcp/store.h"
 #include "mapreduce/distcp/tree.h"
 #include "mapreduce/distcp/webhdfs_client.h"
@@ -18,8 +19,8 @@ std::string OctalMode(uint16_t mode) {
 
 class WebHdfsStore final : public Store {
  public:
-  WebHdfsStore(std::string uri, std::vector<net::Endpoint> servers, std::string user)
-      : uri_(std::move(uri)), client_(std::move(servers), std::move(user)) {}
+  WebHdfsStore(std::string uri, std::vector<net::Endpoint> servers, std::string credential, http::Trust trust)
+      : uri_(std::move(uri)), client_(std::move(servers), std::move(credential), std::move(trust)) {}
 
   std::string Uri() const override { return uri_; }
   bool HasCompositeChecksum() const override { return false; }
@@ -150,8 +151,12 @@ class WebHdfsStore final : public Store {
 
 }  // namespace
 
-std::unique_ptr<Store> MakeWebHdfsStore(std::string uri, std::vector<net::Endpoint> servers, std::string user) {
-  return std::make_unique<WebHdfsStore>(std::move(uri), std::move(servers), std::move(user));
+Result<std::unique_ptr<Store>> MakeWebHdfsStore(std::string uri, std::vector<net::Endpoint> servers, const std::string& user,
+                                                const WebHdfsLogin& login) {
+  TUSK_ASSIGN(http::Trust trust, uri.starts_with("swebhdfs") ? http::TrustText(login.authorities) : http::Trust());
+  std::string credential = login.token.empty() ? "user.name=" + http::PercentEncode(user, "") : "delegation=" + login.token;
+  return std::unique_ptr<Store>(
+      std::make_unique<WebHdfsStore>(std::move(uri), std::move(servers), std::move(credential), std::move(trust)));
 }
 
 }  // namespace tusk::mr::distcp

@@ -10,7 +10,7 @@ constexpr auto kListFields = [](auto& list, auto visit) {
   auto& options = list.options;
   visit(list.source_cluster, list.target_cluster, options.preserved, options.skip_crc, options.ignore_failures,
         options.compare_only, options.bytes_per_second, options.blocks_per_chunk, options.block_size, options.replication,
-        options.umask, list.account);
+        options.umask, list.account, list.login.token, list.login.authorities);
 };
 constexpr auto kItemFields = [](auto& item, auto visit) {
   auto& file = item.source;

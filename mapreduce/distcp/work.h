@@ -12,6 +12,7 @@
 #include "mapreduce/distcp/digest.h"
 #include "mapreduce/distcp/options.h"
 #include "mapreduce/distcp/store.h"
+#include "mapreduce/distcp/webhdfs_login.h"
 
 namespace tusk::mr::distcp {
 
@@ -66,6 +67,7 @@ struct WorkList {
   std::vector<WorkItem> items;
   // With its keys, if a side is S3.
   s3::Account account{};
+  WebHdfsLogin login{};
 };
 
 std::string EncodeWorkList(const WorkList& list);

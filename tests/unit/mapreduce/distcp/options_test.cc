@@ -70,7 +70,7 @@ TEST(DistCpLocations, NameTheOwnClusterOrAnother) {
   EXPECT_EQ(*ParseLocation("webhdfs://a:1,b:2//x/*", own), (Location{"webhdfs://a:1,b:2", "/x/*"}));
   EXPECT_EQ(*ParseLocation("s3a://bucket/a", own), (Location{"s3://bucket", "/a"}));
   for (const char* word :
-       {"gs://bucket/a", "s3:///a", "swebhdfs://a/b", "file:///tmp", "webhdfs:/a", "webhdfs:///a", "hdfs://a:x/", ""}) {
+       {"gs://bucket/a", "s3:///a", "swebhdfs:/a", "file:///tmp", "webhdfs:/a", "webhdfs:///a", "hdfs://a:x/", ""}) {
     EXPECT_EQ(ParseLocation(word, own).status().code(), Code::kInvalidArgument) << word;
   }
 }
