@@ -3,12 +3,13 @@ tusk_library(cluster_options
     load_config.cc manual_page.cc
   DEPS tusk::common_base tusk::common_cli tusk::common_config tusk::common_storage tusk::dfs_protocol EXPAT::EXPAT)
 tusk_library(cluster_cli
-  SOURCES command.cc console_link.cc hadoop_program.cc live_values.cc own_address.cc security_command.cc self_description.cc tusk.cc
+  SOURCES command.cc console_link.cc hadoop_client_files.cc hadoop_program.cc java_command.cc live_values.cc login_command.cc
+    own_address.cc security_command.cc self_description.cc tusk.cc
   DEPS tusk::cluster_options tusk::ingest_collect_command tusk::cluster_launcher tusk::cluster_doctor tusk::cluster_logs tusk::cluster_trace
        tusk::cluster_backup tusk::cluster_haadmin tusk::cluster_net_commands
        tusk::dfs_command tusk::dfs_shell tusk::mapreduce_command tusk::mapreduce_commands tusk::mapreduce_distcp_options tusk::mapreduce_stream_commands
        tusk::coordination_command tusk::sqlgateway_gateway
-       tusk::ingest_flags tusk::tablets_shell_flags tusk::sqlgateway_shell_text tusk::common_cli tusk::common_config tusk::common_observe tusk::common_security tusk::common_process)
+       tusk::ingest_flags tusk::tablets_shell_flags tusk::sqlgateway_shell_text tusk::common_cli tusk::common_config tusk::common_observe tusk::common_security tusk::common_web_login tusk::common_process)
 tusk_binary(tusk SOURCES main.cc DEPS tusk::cluster_cli)
 if(TUSK_HAS_INGEST)
   tusk_binary(tusk_ingest SHARED SOURCES ingest_main.cc DEPS tusk::cluster_cli tusk::ingest_command)

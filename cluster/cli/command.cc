@@ -2,6 +2,7 @@
 
 #include "cluster/console/protocol/settings.h"
 #include "common/cli/command_line.h"
+#include "common/login/settings.h"
 #include "common/observe/daemon_settings.h"
 #include "common/observe/settings.h"
 #include "common/s3/settings.h"
@@ -12,6 +13,7 @@
 #include "dfs/protocol/undo_settings.h"
 #include "ingest/protocol/settings.h"
 #include "mapreduce/protocol/isolation_settings.h"
+#include "mapreduce/protocol/java_settings.h"
 #include "mapreduce/protocol/jobtracker_settings.h"
 #include "mapreduce/protocol/settings.h"
 #include "mapreduce/protocol/tasktracker_settings.h"
@@ -23,12 +25,26 @@
 namespace tusk::cluster {
 
 config::Config::Schema AllSettings() {
-  return {dfs::kDfsSettings,        mr::kMapReduceSettings,      coordination::kCoordinationSettings,
-          sql::kSqlSettings,        sql::kIngestSettings,        observe::kLogSettings,
-          observe::kDaemonSettings, security::kSecuritySettings, mr::kIsolationSettings,
-          mr::kTaskTrackerSettings, mr::kJobTrackerSettings,     dfs::kHdfsSettings,
-          tablets::kTabletSettings, flow::kSchedulerSettings,    console::kConsoleSettings,
-          s3::kS3Settings,          dfs::kUndoSettings,          sql::kAutovacuumSettings};
+  return {dfs::kDfsSettings,
+          mr::kMapReduceSettings,
+          coordination::kCoordinationSettings,
+          sql::kSqlSettings,
+          sql::kIngestSettings,
+          observe::kLogSettings,
+          observe::kDaemonSettings,
+          security::kSecuritySettings,
+          mr::kIsolationSettings,
+          mr::kTaskTrackerSettings,
+          mr::kJobTrackerSettings,
+          dfs::kHdfsSettings,
+          tablets::kTabletSettings,
+          flow::kSchedulerSettings,
+          console::kConsoleSettings,
+          s3::kS3Settings,
+          dfs::kUndoSettings,
+          sql::kAutovacuumSettings,
+          login::kLoginSettings,
+          mr::kJavaSettings};
 }
 
 std::optional<int> ParseDaemon(const Command& command, const Arguments& arguments) {

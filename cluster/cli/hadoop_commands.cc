@@ -24,7 +24,7 @@ constexpr Missing kMissing[] = {
     {"diskbalancer", "replicas move between the disks of a DataNode by themselves (dfs.folder_balance_rate)"},
     {"oiv", "`hdfs dfs -ls -R` shows the namespace"},
     {"oev", "the NameNode's audit log tells who changed what"},
-    {"fetchdt", "there are no delegation tokens"},
+    {"fetchdt", "`tusk security token USER --hadoop DIR` writes a token file"},
     {"pipes", "a job in C++ is a program of its own: docs/jobs/README.md"},
     {"queue", "the queues are in the setting mapreduce.queues, and `mapred job -list` shows each job's"},
     {"historyserver", "the JobTracker keeps the history, and `mapred job -history JOB` shows it"},

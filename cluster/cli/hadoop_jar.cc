@@ -7,12 +7,15 @@
 
 #include "cluster/cli/generic_options.h"
 #include "common/base/try.h"
+#include "common/storage/disk.h"
 #include "dfs/protocol/hadoop_settings.h"
 
 namespace tusk::cluster {
 namespace {
 
 constexpr std::array<std::string_view, 5> kExamples{"grep", "teragen", "terasort", "teravalidate", "wordcount"};
+
+constexpr size_t kMaxHadoopJarBytes = 16 << 20;
 
 // Properties that are flags of job binaries.
 std::string_view FlagOf(std::string_view property) {
@@ -41,11 +44,6 @@ Status CheckExampleProperty(const std::string& name, const std::string& value) {
 }
 
 Result<std::vector<std::string>> ExampleInTusksWords(const std::vector<std::string>& arguments, const std::string& examples) {
-  if (arguments.empty() || std::find(kExamples.begin(), kExamples.end(), arguments.front()) == kExamples.end()) {
-    return Status(Code::kUnimplemented,
-                  "of Hadoop's examples there are wordcount, grep, teragen, terasort and teravalidate here" +
-                      (arguments.empty() ? std::string() : ", and no " + arguments.front()));
-  }
   TUSK_ASSIGN(const GenericOptions options, TakeGenericOptions({arguments.begin() + 1, arguments.end()}, nullptr));
   std::vector<std::string> words, flags;
   for (const std::string& file : options.hadoop_files) words.insert(words.end(), {"-conf", file});
@@ -66,19 +64,36 @@ Result<std::vector<std::string>> ExampleInTusksWords(const std::vector<std::stri
 
 }  // namespace
 
+// The offsets are those of a header in ZIP's central directory (APPNOTE.TXT, section 4.3.12).
+bool HasClassOutside(std::string_view jar, std::string_view package) {
+  constexpr std::string_view kSignature = "PK\1\2";
+  constexpr size_t kLengthAt = 28, kNameAt = 46;
+  for (size_t at = jar.find(kSignature); at != jar.npos && at + kNameAt <= jar.size(); at = jar.find(kSignature, at + 1)) {
+    const size_t length = static_cast<uint8_t>(jar[at + kLengthAt]) + size_t{256} * static_cast<uint8_t>(jar[at + kLengthAt + 1]);
+    const std::string_view name = jar.substr(at + kNameAt, length);
+    if (name.ends_with(".class") && !name.starts_with(package)) return true;
+  }
+  return false;
+}
+
 Result<std::vector<std::string>> TranslateJarCommand(std::vector<std::string> arguments, const std::string& examples) {
   if (arguments.empty()) return InvalidArgument("jar wants a file, for example hadoop-streaming.jar");
   const std::string jar = arguments.front();
   const std::string_view name = std::string_view(jar).substr(jar.rfind('/') + 1);
   arguments.erase(arguments.begin());
+  // Scripts name Hadoop's jars where none is installed. But a user's jar may have a similar name.
   const auto is = [&](std::string_view what) {
-    return name.starts_with("hadoop") && name.ends_with(".jar") && name.find(what) != std::string_view::npos;
+    if (!name.starts_with("hadoop") || !name.ends_with(".jar") || name.find(what) == std::string_view::npos) return false;
+    const auto bytes = storage::ReadFile(storage::Disk::Posix(), jar, kMaxHadoopJarBytes);
+    return bytes.ok() ? !HasClassOutside(*bytes, "org/apache/hadoop/") : bytes.status().code() == Code::kNotFound;
   };
-  if (is("examples")) return ExampleInTusksWords(arguments, examples);
+  if (!arguments.empty() && std::ranges::count(kExamples, arguments.front()) > 0 && is("examples")) {
+    std::fprintf(stderr, "hadoop jar: running Tusk's own %s on the cluster\n", arguments.front().c_str());
+    return ExampleInTusksWords(arguments, examples);
+  }
   if (!is("streaming")) {
-    return Status(Code::kUnimplemented,
-                  "nothing here runs the Java classes of " + jar +
-                      "; a job is programs that read and write lines (tusk job streaming -help) or a C++ program (docs/jobs)");
+    arguments.insert(arguments.begin(), {"java", kRunJarClass, jar});
+    return arguments;
   }
   // Some name the jar's main class too.
   if (!arguments.empty() && arguments.front() == "org.apache.hadoop.streaming.HadoopStreaming")

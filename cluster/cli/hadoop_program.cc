@@ -58,7 +58,8 @@ int RunHadoop(std::string_view program, const std::vector<std::string>& argument
   const std::string command = call->words.empty() ? "" : call->words.front();
   if (command == "version") return PrintVersion(), cli::kExitOk;
   if (command == "classpath") {
-    std::fprintf(stderr, "%s classpath: there are no Java classes here, so it is empty\n", std::string(program).c_str());
+    std::fprintf(stderr, "%s classpath: Tusk has no Java classes, so it is empty; see the setting java.class_path\n",
+                 std::string(program).c_str());
     return std::printf("\n"), cli::kExitOk;
   }
   // Children, job binaries among them, see what is set here; what Tusk's own variables say stays.
@@ -67,6 +68,7 @@ int RunHadoop(std::string_view program, const std::vector<std::string>& argument
   const char* usual = Environment("TUSK_CONF") == nullptr ? Environment("HADOOP_CONF_DIR") : nullptr;
   const bool named = !call->configuration.empty();
   const std::filesystem::path folder = named ? call->configuration : usual != nullptr ? usual : "";
+  if (named && command == "java") ::setenv("HADOOP_CONF_DIR", folder.c_str(), 1);
   if (folder.empty()) return RunTusk(call->words);
   if (std::filesystem::exists(folder / "tusk.toml", unreadable)) {
     ::setenv("TUSK_CONF", (folder / "tusk.toml").c_str(), 1);

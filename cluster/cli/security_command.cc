@@ -1,14 +1,18 @@
 #include "cluster/cli/security_command.h"
 
+#include <algorithm>
 #include <array>
 #include <cstdio>
 #include <ctime>
 #include <filesystem>
 #include <set>
 
+#include "cluster/cli/hadoop_client_files.h"
 #include "common/base/login_name.h"
 #include "common/base/try.h"
 #include "common/cli/command_line.h"
+#include "common/login/delegation_token.h"
+#include "common/net/cancelled_token.h"
 #include "common/net/revoked_user.h"
 #include "common/net/wide_aes.h"
 #include "common/net/wire_security.h"
@@ -27,7 +31,7 @@ namespace {
 constexpr std::string_view kSecurityProgram = "tusk security";
 
 struct SecurityFlags {
-  std::string directory, user, file, token_id, renewed = "daemon";
+  std::string directory, user, file, hadoop, token_id, renewed = "daemon";
   std::vector<std::string> hosts;
   bool daemon = false;
   int token_days = 30, certificate_days = 825;
@@ -59,6 +63,22 @@ int GiveToken(const SecurityFlags& flags, const config::Config& config) {
   return written.ok() ? cli::kExitOk : cli::Fail(kSecurityProgram, written);
 }
 
+Status GiveHadoopFiles(const SecurityFlags& flags, bool has_days, const config::Config& config) {
+  const std::string own = config.Get(security::kTokenFile), directory = std::filesystem::absolute(flags.hadoop);
+  std::error_code error;
+  if (!std::filesystem::exists(directory + "/" + kHadoopTokenFile, error) && !std::filesystem::is_empty(directory, error) &&
+      !error)
+    return AlreadyExists(directory + " has other files, which would be overwritten; name a new directory");
+  TUSK_ASSIGN(const std::string text, own.empty() ? security::MakeToken(FolderOf(flags, config), flags.user, flags.token_days)
+                                                  : security::ReadSecretFile(security::kTokenFile, own));
+  TUSK_ASSIGN(const net::Token token, net::ParseToken(text));
+  if (token.identity.user != flags.user || (has_days && !own.empty()))
+    return InvalidArgument("the files follow from your token, so they are for " + token.identity.user + ", and end with it");
+  std::filesystem::create_directories(directory, error);
+  if (error) return FromErrno(error.value(), "cannot make the directory " + directory);
+  return WriteHadoopClientFiles(config, {directory, token});
+}
+
 // Connections are secured from here on.
 Result<std::vector<net::Endpoint>> TokenRegistryOf(const config::Config& config) {
   TUSK_TRY(security::Use(config));
@@ -76,7 +96,13 @@ Result<net::Identity> TokenToRevoke(const SecurityFlags& flags) {
   }
   std::string text = flags.token_id;
   if (!flags.file.empty()) {
-    TUSK_ASSIGN(text, storage::ReadFile(storage::Disk::Posix(), flags.file, 1 << 10));
+    TUSK_ASSIGN(text, storage::ReadFile(storage::Disk::Posix(), flags.file, 1 << 20));
+    if (const auto tokens = login::ParseTokenFile(text); tokens.ok() && !tokens->empty()) {
+      if (std::ranges::count(*tokens, tokens->front().identifier, &login::HadoopToken::identifier) != std::ssize(*tokens))
+        return InvalidArgument(flags.file + " has several delegation tokens; name a file with one");
+      TUSK_ASSIGN(const login::DelegationId id, login::DecodeDelegationId(tokens->front().identifier));
+      return login::LoginOf(id).token;
+    }
     text.erase(text.find_last_not_of("\r\n ") + 1);
   }
   if (const auto token = net::ParseToken(text); token.ok()) return token->identity;
@@ -111,6 +137,7 @@ Status ListTokens(const std::string& directory, const config::Config& config) {
   for (const std::string& id : issued_elsewhere) {
     TUSK_ASSIGN(tokens.emplace_back(), net::ParseIdentity(id));
   }
+  std::erase_if(tokens, net::IsCancellation);
   constexpr char kRow[] = "%-36s %-12s %-20s %s\n";
   std::printf(kRow, "ID", "USER", "EXPIRES", "STATE");
   for (const net::Identity& token : tokens) {
@@ -171,6 +198,8 @@ int RunSecurity(const std::vector<std::string>& arguments, const config::Config&
   token->add_option("USER", flags.user, "The user's name")->required();
   token->add_option("--days", flags.token_days, "Days until it expires")->capture_default_str()->check(CLI::Range(1, 3650));
   token->add_option("--file", flags.file, "Write it there, for its owner alone, instead of printing it");
+  token->add_option("--hadoop", flags.hadoop, "Write a token file and settings for Hadoop's clients to this directory instead")
+      ->excludes("--file");
   token->footer(
       "Example: tusk security token ann --days 30 --file ann.token\nAnn sets security.token_file, or "
       "TUSK_SECURITY_TOKEN_FILE, to where she keeps it; browsers and curl take it as her password.");
@@ -212,6 +241,7 @@ int RunSecurity(const std::vector<std::string>& arguments, const config::Config&
   const auto finish = [](const Status& status) { return status.ok() ? cli::kExitOk : cli::Fail(kSecurityProgram, status); };
   if (show->parsed()) return ShowSelf(config);
   if (revoke->parsed()) return finish(RevokeNamedToken(flags, config));
+  if (!flags.hadoop.empty()) return finish(GiveHadoopFiles(flags, token->count("--days") > 0, config));
   if (FolderOf(flags, config).empty()) {
     std::fprintf(stderr, "%s: which cluster? give --dir DIR, or set security.secret_file\n",
                  std::string(kSecurityProgram).c_str());

@@ -17,7 +17,9 @@
 #include "cluster/cli/getconf.h"
 #include "cluster/cli/hadoop_files.h"
 #include "cluster/cli/hadoop_service_ids.h"
+#include "cluster/cli/java_command.h"
 #include "cluster/cli/load_config.h"
+#include "cluster/cli/login_command.h"
 #include "cluster/cli/own_address.h"
 #include "cluster/cli/security_command.h"
 #include "cluster/cli/self_description.h"
@@ -41,6 +43,7 @@
 #include "common/config/config.h"
 #include "common/config/usual_file.h"
 #include "common/http/common_pages.h"
+#include "common/login/web_login.h"
 #include "common/net/wire_security.h"
 #include "common/observe/daemon_settings.h"
 #include "common/observe/daily_log.h"
@@ -232,6 +235,8 @@ std::vector<Command> Commands(const Arguments& all_words, const LinkedParts& par
        {},
        true},
       {"security", "TLS between all processes: init, token, certificate, show", RunSecurity},
+      {"login", "Gets a token for a Kerberos ticket, a password or a JWT", RunLogin},
+      {"java", "Runs a Java class with Hadoop's jars on this cluster's files", RunJava},
       {"owned", "What a user owns in all services; --give-to hands it over", of_workflows("tusk owned", parts.run_owned)},
       {"getconf", "Settings by Hadoop's names: -confKey dfs.blocksize, -namenodes ... (as `hdfs getconf`)", RunGetConf},
       {"namenode", "Daemon: the namespace of the DFS", daemon(dfs::RunNameNode), true, " --set dfs.namenode_dir=/data/tusk-name"},
@@ -308,6 +313,7 @@ Status PrepareDaemon(const std::string& role, config::Config* config) {
                            "'s; see `tusk config show --origin`");
   }
   TUSK_TRY(FindOwnAddresses(config));
+  TUSK_TRY(UseLogins(*config));
   if (role == "namenode" && config->Get(dfs::kUndoWarehouse).empty())
     TUSK_TRY(config->Set(dfs::kUndoWarehouse.name, config->Get(sql::kWarehouse)));
   // It works for the requests that it gets, and so do its tasks, not for the one that it was started in.
@@ -321,6 +327,7 @@ Status PrepareDaemon(const std::string& role, config::Config* config) {
     AddLogPage(server, role, config);
     AddTracePage(server, config);
     AddConsoleLink(server, config);
+    if (role == "namenode") server.Route("POST", login::kTokenPath, login::GiveToken);
   });
   return OkStatus();
 }
@@ -353,7 +360,7 @@ int Run(Command command, GenericOptions options, const std::vector<std::string>&
     return cli::kExitUsage;
   }
   if (!command.daemon) observe::InitLogging({.component = command.name});
-  const bool connects = command.name != "security";
+  const bool connects = command.name != "security" && command.name != "login";
   if (const Status secured = connects ? security::Use(*config) : OkStatus(); !secured.ok()) {
     // What is wrong with the settings is seen with those that show them.
     if (command.daemon || !command.works_without_cluster) return cli::Fail("tusk " + command.name, secured);
@@ -406,8 +413,8 @@ int RunTusk(const std::vector<std::string>& arguments, const std::vector<std::st
     if (name == "sql" || name == "hive" || IsDatabaseTool(name))
       return RunSqlClient(name, *before, {before->rest.begin() + 1, before->rest.end()});
     if (name == "pig" || name == "mahout") return RunOwnProgram(name, *before, {before->rest.begin() + 1, before->rest.end()});
-    // Oozie's own flags include -D and -config.
-    if (name == "oozie") return before->rest.erase(before->rest.begin()), Run(command, *before, hadoop_files);
+    // Their own flags include -D.
+    if (name == "oozie" || name == "java") return before->rest.erase(before->rest.begin()), Run(command, *before, hadoop_files);
     auto options = TakeGenericOptions({before->rest.begin() + 1, before->rest.end()},
                                       before->config_file.empty() ? nullptr : before->config_file.c_str());
     if (!options.ok()) return std::fprintf(stderr, "tusk: %s\n", options.status().message().c_str()), cli::kExitUsage;

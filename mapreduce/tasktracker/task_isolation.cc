@@ -23,8 +23,9 @@ namespace {
 bool IsSettingForTasks(const config::Config::Shown& setting) {
   const std::string& name = setting.name;
   return setting.origin != "default" &&
-         (name.starts_with("dfs.") || name.starts_with("paths.") || name.starts_with("mapreduce.") || name == "sql.address" ||
-          name == "ingest.address" || name == "coordination.client_address" || name == "security.authorities");
+         (name.starts_with("dfs.") || name.starts_with("paths.") || name.starts_with("mapreduce.") || name.starts_with("java.") ||
+          name == "sql.address" || name == "ingest.address" || name == "coordination.client_address" ||
+          name == "security.authorities");
 }
 
 // Turns "dfs.block_size=1m" into "TUSK_DFS_BLOCK_SIZE=1m".

@@ -2,6 +2,7 @@
 #include <glog/logging.h>
 
 #include "cluster/cli/hadoop_files.h"
+#include "cluster/cli/hadoop_jar.h"
 #include "common/base/units.h"
 #include "common/config/config.h"
 #include "common/config/live_settings.h"
@@ -79,6 +80,7 @@ void CheckToml(std::string_view text) {
 }
 
 void CheckHadoopXml(std::string_view text) {
+  CHECK(!cluster::HasClassOutside("PK\1\2" + std::string(text), ""));
   const auto properties = cluster::ParseHadoopXml(text);
   if (!properties.ok()) {
     CHECK(properties.status().code() == Code::kInvalidArgument) << properties.status();

@@ -45,12 +45,14 @@ TEST(HadoopCommands, ExamplesOfHadoopAreOurExamplesWithTheirPropertiesAsFlags) {
   EXPECT_EQ(InOurs("hadoop", {"jar", "/x/hadoop-mapreduce-examples-3.4.1.jar", "terasort", "-Dmapreduce.job.reduces=4",
                               "-Ddfs.replication=1", "/in", "/out"}),
             (Words{"-D", "dfs.replication=1", "job", "submit", "/opt/bin/terasort", "/in", "/out", "--reduces", "4"}));
-  EXPECT_THAT(InOurs("hadoop", {"jar", "hadoop-examples.jar", "sudoku"})[0], HasSubstr("refused: "));
+  EXPECT_THAT(InOurs("hadoop", {"jar", "hadoop-examples.jar", "sudoku"}),
+              testing::ElementsAre("java", "org.apache.hadoop.util.RunJar", "hadoop-examples.jar", "sudoku"));
 }
 
 TEST(HadoopCommands, WhatIsNotThereIsRefusedWithWhatToUse) {
-  EXPECT_THAT(InOurs("hadoop", {"jar", "my-job.jar", "com.example.Job"})[0], HasSubstr("Java classes of my-job.jar"));
-  EXPECT_THAT(InOurs("hadoop", {"jar", "spark-streaming.jar"})[0], HasSubstr("refused: "));
+  EXPECT_THAT(InOurs("hadoop", {"jar", "my-job.jar", "com.example.Job"}),
+              testing::ElementsAre("java", "org.apache.hadoop.util.RunJar", "my-job.jar", "com.example.Job"));
+  EXPECT_THAT(InOurs("hadoop", {"jar", "spark-streaming.jar"})[0], "java");
   EXPECT_THAT(InOurs("hadoop", {"jar"})[0], HasSubstr("wants a file"));
   EXPECT_EQ(InOurs("hadoop", {"distcp", "/a", "/b"}), (Words{"distcp", "/a", "/b"}));
   EXPECT_THAT(InOurs("hdfs", {"namenode", "-format"})[0], HasSubstr("nothing has to be formatted"));

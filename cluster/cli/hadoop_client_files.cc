@@ -1,0 +1,111 @@
+#include "cluster/cli/hadoop_client_files.h"
+
+#include <filesystem>
+
+#include "common/base/random.h"
+#include "common/http/url.h"
+#include "common/login/delegation_token.h"
+#include "common/net/socket_address.h"
+#include "common/security/use_security.h"
+#include "dfs/client/file_system.h"
+#include "dfs/protocol/settings.h"
+
+namespace tusk::cluster {
+namespace {
+
+struct HadoopAddresses {
+  // Empty for a single NameNode without dfs.nameservice.
+  std::string name;
+  std::vector<net::Endpoint> namenodes;
+  uint16_t http_port = 0;
+};
+
+std::string SitePropertiesXml(const NamedTexts& properties, bool are_final) {
+  const auto escaped = [](const std::string& text) {
+    std::string xml;
+    for (const char c : text) xml += c == '&' || c == '<' || c == '>' ? "&#" + std::to_string(c) + ";" : std::string(1, c);
+    return xml;
+  };
+  std::string xml;
+  for (const auto& [name, value] : properties) {
+    xml += "  <property><name>" + escaped(name) + "</name><value>" + escaped(value) + "</value>";
+    xml += are_final ? "<final>true</final></property>\n" : "</property>\n";
+  }
+  return xml;
+}
+
+Status WriteSiteFile(const HadoopClientFiles& files, const std::string& name, const NamedTexts& fixed,
+                     const NamedTexts& defaults) {
+  std::string xml = "<configuration>\n" + SitePropertiesXml(fixed, !files.site.empty()) + SitePropertiesXml(defaults, false);
+  std::error_code missing;
+  if (const auto own = std::filesystem::canonical(files.site + "/" + name, missing); !files.site.empty() && !missing) {
+    xml += R"(  <xi:include xmlns:xi="http://www.w3.org/2001/XInclude" href="file://)" + http::PercentEncode(own.string(), "/") +
+           "\"/>\n";
+  }
+  return security::WriteSecretFile(files.directory + "/" + name, xml + "</configuration>\n");
+}
+
+NamedTexts FailoverProperties(const HadoopAddresses& cluster) {
+  if (cluster.name.empty()) return {};
+  NamedTexts properties{{"dfs.client.failover.proxy.provider." + cluster.name,
+                         "org.apache.hadoop.hdfs.server.namenode.ha.ConfiguredFailoverProxyProvider"}};
+  std::string ids;
+  for (size_t i = 0; i < cluster.namenodes.size(); ++i) {
+    const std::string id = "nn" + std::to_string(i + 1), suffix = "-address." + cluster.name + "." + id;
+    const std::string pages = net::Endpoint{cluster.namenodes[i].host, cluster.http_port}.ToString();
+    properties.insert(properties.end(), {{"dfs.namenode.rpc" + suffix, cluster.namenodes[i].ToString()},
+                                         {"dfs.namenode.http" + suffix, pages},
+                                         {"dfs.namenode.https" + suffix, pages}});
+    ids += (i == 0 ? "" : ",") + id;
+  }
+  properties.emplace_back("dfs.ha.namenodes." + cluster.name, ids);
+  return properties;
+}
+
+// A client looks for the token whose service is the address that it connects to.
+std::string TokenFileFor(const HadoopAddresses& cluster, const net::Token& own) {
+  const login::HadoopToken token = login::DeriveDelegationToken(own, own.identity.user, net::SecondsNow(), SecureRandom64());
+  std::vector<login::HadoopToken> copies;
+  const auto add = [&](std::string_view kind, const std::string& service) {
+    copies.push_back({token.identifier, token.password, std::string(kind), service});
+  };
+  const auto add_server = [&](std::string_view kind, const net::Endpoint& server) {
+    add(kind, server.ToString());
+    const auto address = net::Resolve(server);
+    if (address.ok() && net::ToText(*address) != server.ToString()) add(kind, net::ToText(*address));
+  };
+  for (const net::Endpoint& namenode : cluster.namenodes) {
+    add_server(login::kHdfsTokenKind, namenode);
+    add_server(login::kWebHdfsTokenKind, {namenode.host, cluster.http_port});
+  }
+  if (!cluster.name.empty()) {
+    add(login::kHdfsTokenKind, "ha-hdfs:" + cluster.name);
+    add(login::kWebHdfsTokenKind, "ha-swebhdfs:" + cluster.name);
+  }
+  return login::ToTokenFile(copies);
+}
+
+}  // namespace
+
+Status WriteHadoopClientFiles(const config::Config& config, const HadoopClientFiles& files) {
+  TUSK_ASSIGN(const auto client, dfs::ClientOptions::FromConfig(config));
+  TUSK_ASSIGN(const net::Endpoint pages, net::ParseEndpoint(config.Get(dfs::kNameNodeHttpAddress), 9870));
+  HadoopAddresses cluster{config.Get(dfs::kNameService), client.NameNodes(), pages.port};
+  if (cluster.name.empty() && cluster.namenodes.size() > 1) cluster.name = "tusk";
+  NamedTexts core = files.core_defaults;
+  NamedTexts hdfs{{"dfs.replication", std::to_string(config.Get(dfs::kReplication))},
+                  {"dfs.blocksize", std::to_string(config.Get(dfs::kBlockSize))}};
+  if (!cluster.name.empty()) hdfs.emplace_back("dfs.nameservices", cluster.name);
+  if (files.token) {
+    // The client takes the first of these that the cluster offers.
+    core.emplace_back("hadoop.rpc.protection", "privacy,integrity,authentication");
+    hdfs.emplace_back("dfs.encrypt.data.transfer.cipher.suites", "AES/CTR/NoPadding");
+    TUSK_TRY(security::WriteSecretFile(files.directory + "/" + kHadoopTokenFile, TokenFileFor(cluster, *files.token)));
+  }
+  const std::string uri = "hdfs://" + (cluster.name.empty() ? cluster.namenodes.front().ToString() : cluster.name);
+  TUSK_TRY(WriteSiteFile(files, "core-site.xml", {{"fs.defaultFS", uri}}, core));
+  TUSK_TRY(WriteSiteFile(files, "hdfs-site.xml", FailoverProperties(cluster), hdfs));
+  return files.mapred_defaults.empty() ? OkStatus() : WriteSiteFile(files, "mapred-site.xml", {}, files.mapred_defaults);
+}
+
+}  // namespace tusk::cluster
