@@ -7,6 +7,7 @@
 #include "common/text/ascii.h"
 #include "sqlgateway/language/hive/settings.h"
 #include "workflow/oozie/fs_operation.h"
+#include "workflow/oozie/job_driver.h"
 #include "workflow/oozie/properties.h"
 #include "workflow/oozie/value.h"
 
@@ -101,7 +102,9 @@ class Translator {
         {"hive2", &Translator::Hive},    {"sqoop", &Translator::Sqoop},
         {"distcp", &Translator::Distcp}, {"map-reduce", &Translator::Streaming}};
     const auto kind = kinds.find(body_.name);
-    if (kind == kinds.end() || is_java_job) {
+    if (IsPlainJava() && application_.CommandFor(body_.name).empty() && !application_.CommandFor(kOwnJava).empty()) {
+      TUSK_TRY(Java());
+    } else if (kind == kinds.end() || is_java_job) {
       TUSK_TRY(External());
     } else {
       TUSK_TRY(DropServerProperties());
@@ -223,6 +226,7 @@ class Translator {
   }
 
   std::string CapturingScript() const {
+    if (writes_output_file_) return ": >.output\n" + CommandLineOf(words_) + " >&2 || exit\n" + PrintOutputAs(kCapturedName);
     return CommandLineOf(words_) + " >.output || { code=$?; cat .output; exit $code; }\ncat .output >&2\n" +
            PrintOutputAs(kCapturedName);
   }
@@ -405,12 +409,47 @@ awk '/Counters: [0-9]+$/ { kept = ""; on = 1; next } on && /^\t/ { kept = kept $
     return OkStatus();
   }
 
+  bool IsPlainJava() const {
+    const auto has = [this](const char* child) { return body_.Find(child) != nullptr; };
+    return body_.name == "java" || (body_.name == "map-reduce" && !has("streaming") && !has("pipes") && !has("config-class"));
+  }
+
+  Status Java() {
+    TUSK_TRY(DropServerProperties());
+    TUSK_TRY(Localize(true));
+    Properties configuration = given_.configuration;
+    for (const std::string child : {"file", "archive"}) {
+      for (const std::string& uri : UrisOf(child.c_str())) {
+        TUSK_ASSIGN(const auto link, LinkOf(uri));
+        std::string& list = configuration["mapreduce.job.cache." + child + "s"];
+        list += (list.empty() ? "" : ",") + link.second + "#" + link.first;
+      }
+    }
+    action_.files[".action.xml"] = WriteXml(ConfigurationOf(configuration));
+    action_.script += "export HADOOP_CLASSPATH=\"$PWD:$PWD/*:${HADOOP_CLASSPATH:-}\"\n";
+    // Programs put file:// before this path.
+    action_.script += "export HADOOP_OPTS=\"${HADOOP_OPTS:-} -Doozie.action.conf.xml=$PWD/.action.xml\"\n";
+    Add({"tusk", "java", "-Doozie.action.output.properties=.output"});
+    if (body_.name == "map-reduce") {
+      action_.files["OozieJobDriver.java"] = kJobDriverSource;
+      Add({"OozieJobDriver.java", ".action.xml"});
+      return OkStatus();
+    }
+    writes_output_file_ = true;
+    Add(SplitList(body_.TextOf("java-opts"), " \t\r\n"));
+    AddEach(body_, "java-opt");
+    Add({body_.TextOf("main-class")});
+    AddEach(body_, "arg");
+    return OkStatus();
+  }
+
   Status External() {
     const std::string program = application_.CommandFor(body_.name);
     if (program.empty()) {
       return InvalidArgument("<" + body_.name + "> actions" + (body_.name == "map-reduce" ? " in Java" : "") +
                              " are not supported; to run them with a program of yours, add " + body_.name +
-                             "=PROGRAM to the setting scheduler.oozie_commands");
+                             "=PROGRAM to the setting scheduler.oozie_commands" +
+                             (IsPlainJava() ? ", or set java.class_path to run them with Hadoop's jars" : ""));
     }
     TUSK_TRY(Localize(true));
     Element described = body_;
@@ -430,6 +469,7 @@ awk '/Counters: [0-9]+$/ { kept = ""; on = 1; next } on && /^\t/ { kept = kept $
   Action action_{.kind = Action::Kind::kCommand};
   Words words_;
   std::string default_metastore_;
+  bool writes_output_file_ = false;
 };
 
 std::string BytesOfOutput(const std::string& hexadecimal) {

@@ -9,7 +9,9 @@
 #include "common/storage/disk.h"
 #include "dfs/client/uri.h"
 #include "ingest/command/sqoop_check.h"
+#include "mapreduce/protocol/java_settings.h"
 #include "workflow/oozie/bundle.h"
+#include "workflow/oozie/job_driver.h"
 #include "workflow/oozie/oozie_flow.h"
 #include "workflow/oozie/properties.h"
 #include "workflow/oozie/times.h"
@@ -119,6 +121,8 @@ Result<LoadedJob> Load(FlowSource source, const Application::Fetch& fetch, const
                        std::ostream& notes) {
   source.format = kFormat;
   source.files[kCommandsEntry] = config.Get(kOozieCommands);
+  if (config.Has(mr::kJavaClassPath) && !config.Get(mr::kJavaClassPath).empty())
+    source.files[kCommandsEntry] += std::string(",") + kOwnJava + "=yes";
   source.properties["user.name"] = user;
   TUSK_TRY(CheckOozieProperties(source.properties));
   Application finder(source, fetch);
