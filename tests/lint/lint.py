@@ -124,7 +124,8 @@ class Lint:
             text = self.read(path)
             for number, line in enumerate(text.splitlines(), 1):
                 for target in re.findall(r"\]\(([^)#\s]+)(?:#[^)]*)?\)", line):
-                    if re.match(r"[a-z]+:", target):
+                    # A rule of Kerberos, RULE:[...](...), only looks like a link.
+                    if re.match(r"[a-z]+:", target) or line.startswith("RULE:"):
                         continue
                     if not os.path.exists(os.path.normpath(os.path.join(self.root, os.path.dirname(path), target))):
                         self.say(path, number, f"link to {target}, which does not exist")

@@ -12,7 +12,7 @@ import native_clients
 import random_calls
 import shell
 from apache_hadoop import VERSIONS
-from target import real_hdfs, tusk
+from target import real_hdfs, tusk, tusk_with_token
 
 SHORT = "contract-short"
 PARTS = {
@@ -39,6 +39,7 @@ TUSK_PARTS = {
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--hdfs", action="store_true")
+    parser.add_argument("--token", action="store_true")
     parser.add_argument("--subnet", default="127.0.12")
     parser.add_argument("parts", nargs="*")
     options = parser.parse_args()
@@ -52,7 +53,7 @@ def main():
         print(f"{name} ...", flush=True)
         began = time.monotonic()
         try:
-            with real_hdfs() if options.hdfs else tusk(options.subnet, *flags) as target:
+            with real_hdfs() if options.hdfs else (tusk_with_token if options.token else tusk)(options.subnet, *flags) as target:
                 print(f"ok     {name}: {check(target)}, {time.monotonic() - began:.0f} s", flush=True)
         except Exception:  # noqa: BLE001 (The other parts still run.)
             print(f"FAILED {name}: {traceback.format_exc()}", flush=True)

@@ -6,6 +6,7 @@ import tempfile
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
+from unittest import mock
 
 import maven
 from apache_hadoop import RealHdfs, write_configuration
@@ -48,6 +49,15 @@ def tusk(subnet, *flags):
         yield Target(f"hdfs://{cluster.setting('dfs.namenode_address').split(',')[0]}", cluster.scratch, cluster)
         if cluster.run("tusk", "fsck", "/").returncode != 0:
             raise AssertionError(f"the clients have left a damaged file system:\n{cluster.run('tusk', 'fsck', '/').stdout}")
+
+
+@contextmanager
+def tusk_with_token(subnet, *flags):
+    with tusk(subnet, "--secure", "--set", "login.hadoop_protection=privacy", *flags) as target:
+        target.cluster.tusk("security", "token", USER, "--hadoop", "login")
+        target.settings = {"hadoop.rpc.protection": "privacy", "dfs.encrypt.data.transfer.cipher.suites": "AES/CTR/NoPadding"}
+        with mock.patch.dict(os.environ, HADOOP_TOKEN_FILE_LOCATION=str(target.scratch / "login/tokens")):
+            yield target
 
 
 @contextmanager
