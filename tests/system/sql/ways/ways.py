@@ -48,14 +48,14 @@ def write_random(folder: pathlib.Path, seed: int, numbers: list[int]) -> None:
         (folder / f"q{number:05}.sql").write_text(random_queries.Queries(seed, number).query())
 
 
-def write_typed(folder: pathlib.Path, seed: int, count: int | None) -> None:
-    """Writes a random choice of so many queries, or all of them."""
+def write_typed(folder: pathlib.Path, seed: int, count: int) -> None:
+    """Writes a random choice of so many queries."""
     database = duckdb.connect()
     (folder / "typed").mkdir(parents=True)
     database.execute(f"CREATE TABLE typed AS {typed_queries.table()}")
     write_files(database, "typed", folder / "typed", 5)
     queries = list(typed_queries.queries().items())
-    for name, sql in queries if count is None else random.Random(seed).sample(queries, min(count, len(queries))):
+    for name, sql in random.Random(seed).sample(queries, min(count, len(queries))):
         (folder / f"{name}.sql").write_text(sql)
 
 
@@ -106,6 +106,7 @@ def main() -> int:
     parser.add_argument("--queries", type=int, default=500)
     parser.add_argument("--query", type=int, help="only this one of the random ones, with 1 to 5 partitions")
     parser.add_argument("--thorough", action="store_true", help="each query with 1, 2, 3, 4 and 5 partitions, not with one of these numbers; and TPC-H and TPC-DS")
+    parser.add_argument("--typed-percent", type=int, default=100, help="with --thorough: this share of the typed queries")
     parser.add_argument("--kill", action="store_true", help="only the random queries, on a cluster whose tasks spill and die")
     given = parser.parse_args()
     if given.kill:
@@ -121,7 +122,7 @@ def main() -> int:
             folders.append(work / "star_schema")
             write_star_schema(folders[-1], given.seed)
             folders.append(work / "typed")
-            write_typed(folders[-1], given.seed, None if given.thorough else given.queries)
+            write_typed(folders[-1], given.seed, len(typed_queries.queries()) * given.typed_percent // 100 if given.thorough else given.queries)
         if given.query is None and given.thorough:
             folders.append(work / "tpch")
             subprocess.run([ROOT / "tests/bench/sql/data", TPCH_SCALE, folders[-1]], check=True)
