@@ -2,11 +2,13 @@
 
 #include <filesystem>
 
+#include "cluster/cli/hadoop_files.h"
 #include "common/base/random.h"
 #include "common/http/url.h"
 #include "common/login/delegation_token.h"
 #include "common/net/socket_address.h"
 #include "common/security/use_security.h"
+#include "common/text/ascii.h"
 #include "dfs/client/file_system.h"
 #include "dfs/protocol/settings.h"
 
@@ -87,6 +89,18 @@ std::string TokenFileFor(const HadoopAddresses& cluster, const net::Token& own) 
 
 }  // namespace
 
+Result<std::string> SiteProperty(const std::string& site, std::string_view property) {
+  std::string found;
+  if (site.empty()) return found;
+  for (const std::string& path : HadoopFilesIn(site)) {
+    TUSK_ASSIGN(const HadoopFileSettings file, ReadHadoopFile(path));
+    for (const auto& [name, value] : file.properties) {
+      if (name == property) found = text::Trim(value);
+    }
+  }
+  return found;
+}
+
 Status WriteHadoopClientFiles(const config::Config& config, const HadoopClientFiles& files) {
   TUSK_ASSIGN(const auto client, dfs::ClientOptions::FromConfig(config));
   TUSK_ASSIGN(const net::Endpoint pages, net::ParseEndpoint(config.Get(dfs::kNameNodeHttpAddress), 9870));
@@ -95,7 +109,10 @@ Status WriteHadoopClientFiles(const config::Config& config, const HadoopClientFi
   NamedTexts core = files.core_defaults;
   NamedTexts hdfs{{"dfs.replication", std::to_string(config.Get(dfs::kReplication))},
                   {"dfs.blocksize", std::to_string(config.Get(dfs::kBlockSize))}};
-  if (!cluster.name.empty()) hdfs.emplace_back("dfs.nameservices", cluster.name);
+  NamedTexts failover = FailoverProperties(cluster);
+  TUSK_ASSIGN(const std::string others, SiteProperty(files.site, "dfs.nameservices"));
+  if (!cluster.name.empty())
+    failover.emplace_back("dfs.nameservices", others.empty() ? cluster.name : cluster.name + "," + others);
   if (files.token) {
     // The client takes the first of these that the cluster offers.
     core.emplace_back("hadoop.rpc.protection", "privacy,integrity,authentication");
@@ -104,7 +121,7 @@ Status WriteHadoopClientFiles(const config::Config& config, const HadoopClientFi
   }
   const std::string uri = "hdfs://" + (cluster.name.empty() ? cluster.namenodes.front().ToString() : cluster.name);
   TUSK_TRY(WriteSiteFile(files, "core-site.xml", {{"fs.defaultFS", uri}}, core));
-  TUSK_TRY(WriteSiteFile(files, "hdfs-site.xml", FailoverProperties(cluster), hdfs));
+  TUSK_TRY(WriteSiteFile(files, "hdfs-site.xml", failover, hdfs));
   return files.mapred_defaults.empty() ? OkStatus() : WriteSiteFile(files, "mapred-site.xml", {}, files.mapred_defaults);
 }
 

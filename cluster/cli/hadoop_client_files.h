@@ -23,5 +23,7 @@ struct HadoopClientFiles {
   NamedTexts core_defaults{}, mapred_defaults{};
 };
 Status WriteHadoopClientFiles(const config::Config& config, const HadoopClientFiles& files);
+// The value that the files in the directory `site` give a property. It is empty if there is none.
+Result<std::string> SiteProperty(const std::string& site, std::string_view property);
 
 }  // namespace tusk::cluster

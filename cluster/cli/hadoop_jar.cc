@@ -85,7 +85,8 @@ Result<std::vector<std::string>> TranslateJarCommand(std::vector<std::string> ar
   const auto is = [&](std::string_view what) {
     if (!name.starts_with("hadoop") || !name.ends_with(".jar") || name.find(what) == std::string_view::npos) return false;
     const auto bytes = storage::ReadFile(storage::Disk::Posix(), jar, kMaxHadoopJarBytes);
-    return bytes.ok() ? !HasClassOutside(*bytes, "org/apache/hadoop/") : bytes.status().code() == Code::kNotFound;
+    if (bytes.ok()) return !HasClassOutside(*bytes, "org/apache/hadoop/");
+    return bytes.status().code() == Code::kNotFound || bytes.status().code() == Code::kPermissionDenied;
   };
   if (!arguments.empty() && std::ranges::count(kExamples, arguments.front()) > 0 && is("examples")) {
     std::fprintf(stderr, "hadoop jar: running Tusk's own %s on the cluster\n", arguments.front().c_str());

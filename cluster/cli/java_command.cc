@@ -75,13 +75,7 @@ std::string SiteDirectory(const std::string& class_path) {
 
 Result<bool> UsesYarn(const std::string& site, const Arguments& arguments) {
   constexpr std::string_view kFramework = "mapreduce.framework.name";
-  std::string framework;
-  for (const std::string& path : site.empty() ? Arguments() : HadoopFilesIn(site)) {
-    TUSK_ASSIGN(const HadoopFileSettings file, ReadHadoopFile(path));
-    for (const auto& [name, value] : file.properties) {
-      if (name == kFramework) framework = text::Trim(value);
-    }
-  }
+  TUSK_ASSIGN(std::string framework, SiteProperty(site, kFramework));
   for (const std::string& word : arguments) {
     if (word.substr(0, word.find('=')).ends_with(kFramework)) framework = word.substr(word.find('=') + 1);
   }

@@ -85,8 +85,9 @@ Status UseLogins(const config::Config& config) {
     TUSK_ASSIGN(const auto client, dfs::ClientOptions::FromConfig(config));
     return security::RevokeToken(client.NameNodes(), token);
   };
-  TUSK_ASSIGN(const auto logins,
-              login::Logins::Make(config, {wire == nullptr ? std::nullopt : wire->secret(), LoginName(), revoke}));
+  TUSK_ASSIGN(const auto logins, login::Logins::Make(config, {wire == nullptr ? std::nullopt : wire->secret(),
+                                                              {LoginName(), config.Get(dfs::kClientUser)},
+                                                              revoke}));
   login::Logins::Use(logins);
   if (logins != nullptr) login::UseWebLogins(*logins);
   return OkStatus();

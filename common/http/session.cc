@@ -184,14 +184,24 @@ bool Session::BeginExternalLogin() {
   const ExternalLogin* const login = ExternalLogin::InUse();
   const ExternalLogin::Work work = login->WorkFor(*request_);
   if (work == ExternalLogin::Work::kQuick) OnExternalLogin(login->LogIn(*request_));
-  if (work == ExternalLogin::Work::kBlocking && !shared_.stopping) {
-    stream_.expires_never();
-    asio::post(*shared_.logins, [self = shared_from_this(), login] {
-      if (self->shared_.stopping) return;
-      asio::post(self->executor(), [self, outcome = login->LogIn(*self->request_)] { self->OnExternalLogin(outcome); });
-    });
-  }
+  if (work == ExternalLogin::Work::kBlocking) BeginBlockingLogin(*login);
   return work != ExternalLogin::Work::kNone;
+}
+
+void Session::BeginBlockingLogin(const ExternalLogin& login) {
+  if (shared_.stopping) return Close();
+  // The other half of the connections stays free for users with tokens.
+  if (shared_.waiting_logins >= shared_.options.max_connections / 2)
+    return Refuse(Response::Error(503, "too many logins are waiting; try again"));
+  ++shared_.waiting_logins;
+  stream_.expires_never();
+  asio::post(*shared_.logins, [self = shared_from_this(), &login] {
+    if (self->shared_.stopping) return;
+    asio::post(self->executor(), [self, outcome = login.LogIn(*self->request_)] {
+      --self->shared_.waiting_logins;
+      self->OnExternalLogin(outcome);
+    });
+  });
 }
 
 void Session::OnExternalLogin(ExternalLogin::Outcome outcome) {

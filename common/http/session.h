@@ -40,6 +40,7 @@ struct Shared {
   std::optional<boost::asio::thread_pool> handlers;
   std::optional<boost::asio::thread_pool> streams;
   std::optional<boost::asio::thread_pool> logins;  // only with an ExternalLogin
+  size_t waiting_logins = 0;
   std::atomic<bool> stopping{false};
 };
 
@@ -70,6 +71,7 @@ class Session : public std::enable_shared_from_this<Session> {
   void OnHeader(ErrorCode error);
   std::optional<Response> Refusal();
   bool BeginExternalLogin();
+  void BeginBlockingLogin(const ExternalLogin& login);
   void OnExternalLogin(ExternalLogin::Outcome outcome);
   void OnAdmitted();
   void ReadBody();

@@ -25,22 +25,29 @@ void JwtIssuer::Refresh() {
   const TimePoint now = Clock::System().Now();
   next_fetch_ = now + kFetchPause;
   last_fetch_ = keys.status();
+  const std::lock_guard lock(keys_mutex_);
   if (keys.ok()) {
     keys_ = *std::move(keys);
     fetched_ = now;
-  } else if (now > fetched_ + kKeysUsable) {
-    keys_.clear();
+    usable_until_ = now + kKeysUsable;
   }
 }
 
+Result<std::string> JwtIssuer::Verify(std::string_view jwt) {
+  const std::lock_guard lock(keys_mutex_);
+  if (Clock::System().Now() > usable_until_) keys_.clear();
+  return VerifyJwt(jwt, keys_, rules_, net::SecondsNow());
+}
+
 Result<std::string> JwtIssuer::UserOf(std::string_view jwt) {
-  const std::lock_guard lock(mutex_);
-  if (Clock::System().Now() > fetched_ + kKeysFresh) Refresh();
-  auto user = VerifyJwt(jwt, keys_, rules_, net::SecondsNow());
+  std::unique_lock lock(fetching_, std::try_to_lock);
+  if (lock.owns_lock() && Clock::System().Now() > fetched_ + kKeysFresh) Refresh();
+  auto user = Verify(jwt);
   if (user.status().code() != Code::kNotFound) return user;
+  if (!lock.owns_lock()) lock.lock();
   Refresh();
   if (!last_fetch_.ok()) return Unavailable("cannot fetch the keys of JWTs from " + keys_url_ + ": " + last_fetch_.message());
-  user = VerifyJwt(jwt, keys_, rules_, net::SecondsNow());
+  user = Verify(jwt);
   if (!user.ok()) return Denied(user.status().message());
   return user;
 }

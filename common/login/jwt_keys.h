@@ -21,12 +21,17 @@ class JwtIssuer {
 
  private:
   Result<std::vector<JwtKey>> Fetch() const;
+  // The caller holds `fetching_`.
   void Refresh();
+  Result<std::string> Verify(std::string_view jwt);
 
   const JwtRules rules_;
   const std::string keys_url_, authorities_;
-  std::mutex mutex_;
+  std::mutex keys_mutex_;
   std::vector<JwtKey> keys_;
+  TimePoint usable_until_;
+  // It guards the rest. A JWT whose key is known does not wait for it.
+  std::mutex fetching_;
   Status last_fetch_;
   TimePoint fetched_, next_fetch_;
 };

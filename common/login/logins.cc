@@ -59,7 +59,7 @@ Result<std::shared_ptr<const Logins>> Logins::Make(const config::Config& config,
   logins->secret_ = *cluster.secret;
   logins->token_lifetime_s_ = config.Get(kTokenLifetime) / std::chrono::seconds(1);
   TUSK_ASSIGN(logins->hadoop_protection_, OfSetting(kHadoopProtection, ParseProtections(config.Get(kHadoopProtection))));
-  TUSK_ASSIGN(logins->proxy_users_, OfSetting(kProxyUsers, ProxyUsers::Parse(config.Get(kProxyUsers), cluster.superuser)));
+  TUSK_ASSIGN(logins->proxy_users_, OfSetting(kProxyUsers, ProxyUsers::Parse(config.Get(kProxyUsers), cluster.superusers)));
   TUSK_TRY(logins->ConfigureKerberos(config));
   TUSK_TRY(logins->ConfigurePasswords(config));
   logins->cluster_ = std::move(cluster);
@@ -118,11 +118,10 @@ bool Logins::TakesPassword(std::string_view password) const {
 
 Result<Login> Logins::WithPassword(const std::string& user, const std::string& password) const {
   if (!TakesPassword(password)) return Denied("this cluster does not take this kind of password");
-  if (!LooksLikeJwt(password)) {
-    TUSK_TRY(directory_->CheckPassword(user, password));
-    return Admit(user);
-  }
-  TUSK_ASSIGN(const std::string named, issuer_->UserOf(password));
+  if (!LooksLikeJwt(password)) TUSK_TRY(directory_->CheckPassword(user, password));
+  TUSK_ASSIGN(const std::string named, LooksLikeJwt(password) ? issuer_->UserOf(password) : user);
+  // Others decide which accounts exist there.
+  if (std::ranges::count(cluster_.superusers, named) > 0) return Denied(named + " is the superuser, who cannot log in this way");
   if (!user.empty() && user != named) return Denied("the JWT is that of " + named + "; log in with that name");
   return Admit(named);
 }

@@ -24,7 +24,7 @@ class Logins {
  public:
   struct Cluster {
     std::optional<net::WireKey> secret{};
-    std::string superuser{};
+    std::vector<std::string> superusers{};
     // Returns when the revocation is durable.
     std::function<Status(const net::Identity&)> revoke{};
     const Clock* clock = &Clock::System();

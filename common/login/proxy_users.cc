@@ -21,9 +21,9 @@ Result<ProxyUsers::Network> ProxyUsers::ParseNetwork(const std::string& text) {
   return Network{ntohl(address.s_addr), static_cast<uint32_t>(UINT64_MAX << (32 - bits))};
 }
 
-Result<ProxyUsers> ProxyUsers::Parse(std::string_view text, std::string superuser) {
+Result<ProxyUsers> ProxyUsers::Parse(std::string_view text, std::vector<std::string> superusers) {
   ProxyUsers all;
-  all.superuser_ = std::move(superuser);
+  all.superusers_ = std::move(superusers);
   for (const std::string_view line : text::SplitNonEmpty(text, ";\n")) {
     const std::vector<std::string_view> words = text::SplitNonEmpty(line, ", \t\r");
     if (words.empty()) continue;
@@ -42,7 +42,9 @@ Result<ProxyUsers> ProxyUsers::Parse(std::string_view text, std::string superuse
 Status ProxyUsers::Check(const std::string& proxy, const std::string& user, const std::string& address) const {
   TUSK_TRY(net::CheckUserName(user));
   TUSK_ASSIGN(const Network peer, ParseNetwork(address));
-  const auto is_user = [&](const std::string& listed) { return listed == user || (listed == "*" && user != superuser_); };
+  const auto is_user = [&](const std::string& listed) {
+    return listed == user || (listed == "*" && std::ranges::count(superusers_, user) == 0);
+  };
   const auto has_peer = [&](const Network& network) { return ((network.address ^ peer.address) & network.mask) == 0; };
   for (const Entry& entry : entries_) {
     if (entry.proxy == proxy && std::ranges::any_of(entry.users, is_user) && std::ranges::any_of(entry.networks, has_peer))

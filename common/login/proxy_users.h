@@ -14,8 +14,8 @@ namespace tusk::login {
 
 class ProxyUsers {
  public:
-  // A * does not include `superuser`.
-  static Result<ProxyUsers> Parse(std::string_view text, std::string superuser);
+  // A * does not include `superusers`.
+  static Result<ProxyUsers> Parse(std::string_view text, std::vector<std::string> superusers);
   // kPermissionDenied unless `proxy`, at this IPv4 address, may act for `user`.
   Status Check(const std::string& proxy, const std::string& user, const std::string& address) const;
 
@@ -30,7 +30,7 @@ class ProxyUsers {
   };
   static Result<Network> ParseNetwork(const std::string& text);
 
-  std::string superuser_;
+  std::vector<std::string> superusers_;
   std::vector<Entry> entries_;
 };
 

@@ -1,4 +1,6 @@
 // The operations on delegation tokens. A cluster without logins gives none and knows none, like an HDFS without Kerberos.
+#include <glog/logging.h>
+
 #include "common/base/try.h"
 #include "common/login/logins.h"
 #include "dfs/webhdfs/operation.h"
@@ -18,6 +20,7 @@ Status GetDelegationToken(Call& call) {
   const std::string renewer = call.parameters.Text("renewer"), kind = call.parameters.Text("kind");
   TUSK_ASSIGN(login::HadoopToken token,
               login::Logins::InUse()->Issue(*call.login, renewer.empty() ? call.login->token.user : renewer));
+  LOG(INFO) << "gave a delegation token that follows from " << net::ToText(call.login->token);
   token.kind = kind.empty() ? login::kWebHdfsTokenKind : kind;
   token.service = call.parameters.Text("service");
   return AnswerJson(call, NamedJson("Token", "urlString", login::ToUrlText(token)));

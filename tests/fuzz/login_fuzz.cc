@@ -70,7 +70,7 @@ void CheckLoginParsers(const std::string& text) {
   CHECK(!login::VerifyJwt(text, keys, {"i", "a", "sub"}, 0).ok());
   static const auto rules = login::PrincipalRules::Parse("RULE:[2:$1@$0](.*@A)s/@.*// DEFAULT", "A").value();
   if (const auto user = rules.UserOf(text); user.ok()) CHECK(text.starts_with(*user));
-  if (const auto proxies = login::ProxyUsers::Parse(text, ""); proxies.ok()) CHECK(!proxies->Check("", "ann", "10.0.0.1").ok());
+  if (const auto proxies = login::ProxyUsers::Parse(text, {}); proxies.ok()) CHECK(!proxies->Check("", "ann", "10.0.0.1").ok());
   for (const auto cipher : {login::DigestCipher::kNone, login::DigestCipher::kRc4, login::DigestCipher::kTripleDes})
     CHECK(!login::DigestLayer("key", login::DigestLayer::Direction::kToServer, cipher).Unwrap(text).ok());
 }

@@ -7,7 +7,7 @@
 #include "common/text/ascii.h"
 #include "sqlgateway/language/hive/settings.h"
 #include "workflow/oozie/fs_operation.h"
-#include "workflow/oozie/job_driver.h"
+#include "workflow/oozie/java_launcher.h"
 #include "workflow/oozie/properties.h"
 #include "workflow/oozie/value.h"
 
@@ -430,13 +430,15 @@ awk '/Counters: [0-9]+$/ { kept = ""; on = 1; next } on && /^\t/ { kept = kept $
     // Programs put file:// before this path.
     action_.script += "export HADOOP_OPTS=\"${HADOOP_OPTS:-} -Doozie.action.conf.xml=$PWD/.action.xml\"\n";
     Add({"tusk", "java", "-Doozie.action.output.properties=.output"});
+    for (const char* const name : kLauncherOptionProperties) Add(SplitJavaOptions(ValueOf(configuration, name)));
     if (body_.name == "map-reduce") {
+      for (const char* const name : kTaskOptionProperties) Add(SplitJavaOptions(ValueOf(configuration, name)));
       action_.files["OozieJobDriver.java"] = kJobDriverSource;
       Add({"OozieJobDriver.java", ".action.xml"});
       return OkStatus();
     }
     writes_output_file_ = true;
-    Add(SplitList(body_.TextOf("java-opts"), " \t\r\n"));
+    Add(SplitJavaOptions(body_.TextOf("java-opts")));
     AddEach(body_, "java-opt");
     Add({body_.TextOf("main-class")});
     AddEach(body_, "arg");

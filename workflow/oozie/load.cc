@@ -11,7 +11,7 @@
 #include "ingest/command/sqoop_check.h"
 #include "mapreduce/protocol/java_settings.h"
 #include "workflow/oozie/bundle.h"
-#include "workflow/oozie/job_driver.h"
+#include "workflow/oozie/java_launcher.h"
 #include "workflow/oozie/oozie_flow.h"
 #include "workflow/oozie/properties.h"
 #include "workflow/oozie/times.h"

@@ -50,6 +50,13 @@ Result<http::ClientResponse> UploadBody(http::Exchange& exchange, http::ClientCo
 
 Status PassWebHdfs(http::Exchange& exchange, http::ClientConnection& connection, const Caller& caller) {
   const http::Request& request = exchange.request();
+  // The NameNode would judge the console's address, and derive a token from the one that the console has made.
+  for (const auto& [name, value] : request.query) {
+    const bool fetches_token = text::EqualsIgnoreCase(name, "op") && text::EqualsIgnoreCase(value, "GETDELEGATIONTOKEN");
+    if (!caller.token.empty() && (fetches_token || (text::EqualsIgnoreCase(name, "doas") && !value.empty())))
+      return exchange.Answer(
+          http::Response::Error(403, "the console passes on neither doas nor GETDELEGATIONTOKEN; ask a NameNode"));
+  }
   auto query = request.query;
   std::erase_if(query, [](const auto& one) { return text::EqualsIgnoreCase(one.first, "user.name"); });
   if (caller.token.empty() || caller.is_daemon) query.emplace("user.name", caller.user);

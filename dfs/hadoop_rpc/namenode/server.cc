@@ -28,6 +28,7 @@ constexpr size_t kBusyCalls = 4;
 constexpr std::chrono::microseconds kGatheringTime{300};
 // A client has this long to log in. Each call checks the login, and an idle connection is checked this often.
 constexpr std::chrono::seconds kLoginCheckInterval{60};
+constexpr int64_t kBusyGraceSeconds = 600;
 
 }  // namespace
 
@@ -51,8 +52,7 @@ class Server::Connection : public std::enable_shared_from_this<Connection> {
     login_check_.expires_after(kLoginCheckInterval);
     login_check_.async_wait([self = shared_from_this()](const boost::system::error_code&) {
       if (!self->socket_.is_open()) return;
-      const login::Login* const current = self->logging_in_ ? nullptr : self->session_.login();
-      current != nullptr&& login::CheckStillValid(*current).ok() ? self->WatchLogin() : self->Close();
+      self->MayStayOpen() ? self->WatchLogin() : self->Close();
     });
   }
 
@@ -65,6 +65,14 @@ class Server::Connection : public std::enable_shared_from_this<Connection> {
   }
 
  private:
+  // After the end of its token a client must log in again. It does so unnoticed if the connection is closed between two calls.
+  bool MayStayOpen() const {
+    const login::Login* const current = logging_in_ ? nullptr : session_.login();
+    if (current == nullptr || !login::CheckStillValid(*current).ok()) return false;
+    const bool is_busy = running_ > 0 || !output_.empty();
+    return HadoopLogins()->now_s() - (is_busy ? kBusyGraceSeconds : 0) < current->token.expires_s;
+  }
+
   bool HasRoom() const { return running_ < kMaxRunningCalls && running_bytes_ + output_.size() - sent_ < kMaxPendingBytes; }
 
   // Sends what is ready, starts the calls that have arrived, and receives more if there is room.

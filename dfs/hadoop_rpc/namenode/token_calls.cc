@@ -1,4 +1,6 @@
 // Delegation tokens and the keys for encrypted transfer. A cluster that is not secured has neither.
+#include <glog/logging.h>
+
 #include "common/base/random.h"
 #include "dfs/hadoop_rpc/data_key.h"
 #include "dfs/hadoop_rpc/namenode/handlers.h"
@@ -13,6 +15,7 @@ Task<Status> GetDelegationToken(Call& call, const proto::TextMessage& renewer, p
   TUSK_CO_ASSIGN(const login::Login fresh, call.logged_in->logins.Admit(owner.token.user));
   owner.token = fresh.token;
   TUSK_CO_ASSIGN(const login::HadoopToken token, call.logged_in->logins.Issue(owner, renewer.text()));
+  LOG(INFO) << "gave a delegation token that follows from " << net::ToText(owner.token);
   proto::Token& out = *response.mutable_token();
   out.set_identifier(token.identifier);
   out.set_password(token.password);

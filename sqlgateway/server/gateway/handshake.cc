@@ -80,7 +80,7 @@ Handshake::Next Handshake::TakeStart(const Rules& rules, std::string_view bytes,
   }
   if (packet_.minor > 0 || !packet_.unknown.empty()) *out += Negotiate(packet_);
   // The server must choose the method. A client asks for GSS encryption only if it has a ticket.
-  if (asked_for_gss_ && rules.logins != nullptr && !rules.logins->keytab().empty()) {
+  if (asked_for_gss_ && rules.users == nullptr && rules.logins != nullptr && !rules.logins->keytab().empty()) {
     if (!encrypted_) return Refuse(sqlstate::kWrongPassword, "this gateway takes tickets in TLS alone; set sslmode=require", out);
     kerberos_ = std::make_unique<login::KerberosAcceptor>(rules.logins->keytab());
     *out += Authentication(kGssStart);

@@ -172,6 +172,9 @@ class Expiry(HadoopTest):
             time.sleep(4)
         self.assertEqual(writer("close", "length /user/ann/long"), "5600000")
         self.assertRegex(writer("claim ann", "add oldest", "count /"), r"SecretManager\$InvalidToken.*expired")
+        # A connection that stays in use ends too.
+        self.assertEqual(fetcher("fetch last ann", "claim ann", "add last", "count /user/ann"), "1")
+        wait_until(lambda: "expired" in fetcher("count /user/ann"), "the end of the connection", 150, interval=2)
 
 
 class ThreeMasters(HadoopTest):

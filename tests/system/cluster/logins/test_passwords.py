@@ -1,5 +1,6 @@
 """Passwords of OpenLDAP's slapd, and JWTs that PyJWT has signed."""
 import functools
+import getpass
 import http.server
 import json
 import signal
@@ -121,7 +122,7 @@ class Jwt(LoginTest):
         for cause, token in (("issuer", signed(key, iss=ISSUER + "/")), ("audience", signed(key, aud=["other"])), ("audience", signed(key, aud=None)),
                              ("expired", signed(key, exp=now - 100)), ("no expiry", signed(key, exp=None)), ("not valid yet", signed(key, nbf=now + 800)),
                              ("no user", signed(key, sub="")), ("algorithm", signed(None, "none")), ("algorithm", signed("x" * 32, "HS256")),
-                             ("not signed", signed(later))):
+                             ("not signed", signed(later)), ("superuser", signed(key, sub=getpass.getuser()))):
             self.assertRegex(bearer(token), f"^401.*{cause}")
         self.publish({"RS256": later})
         wait_until(lambda: bearer(signed(later)) == "ann", "the new key", interval=0.5)

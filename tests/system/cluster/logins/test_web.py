@@ -57,6 +57,8 @@ class Tickets(LoginTest):
     def test_the_console_acts_as_the_user(self):
         url = f"{self.urls['console']}/webhdfs/v1/user/ann?op=LISTSTATUS"
         self.assertEqual([self.curl(url, ticket=user)[0] for user in ("ann", "bob", None)], [200, 403, 401])
+        self.assertEqual(self.curl(f"{url}&DoAs=ann", ticket="hue")[0], 403)
+        self.assertEqual(self.curl(url.replace("LISTSTATUS", "GetDelegationToken"), ticket="ann")[0], 403)
 
     def test_psql_logs_in(self):
         self.assertEqual(self.sql_user("ann", self.realm.ticket("ann")), "ann")

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import maven
 import selection
-from apache_hadoop import RealHdfs, client_libraries, server_libraries
+from apache_hadoop import RealHdfs, client_libraries, server_libraries, write_configuration
 from apache_yarn import start_yarn, yarn_settings
 from local_cluster import BIN, LocalCluster, set_flags
 from waiting import wait_until
@@ -61,8 +61,10 @@ class Secured(JavaTest):
             cls.cluster.tusk("dfs", *words, "/user/ann")
 
     def test_generic_options_and_the_main_class_of_the_manifest(self):
+        site = write_configuration(self.cluster.scratch / "site", {"fs.defaultFS": "hdfs://old", "dfs.nameservices": "old"})
         done = self.jar(JAR, "-D", "prefixes=note,unpacked/packed.txt", "-Dclasses=FirstLibrary,SecondLibrary", "-files", "side.txt#note",
-                        "-archives", "plain.jar#unpacked", "-libjars", "first.jar", "/lines", "options", env={"HADOOP_CLASSPATH": "second.jar"})
+                        "-archives", "plain.jar#unpacked", "-libjars", "first.jar", "/lines", "options",
+                        env={"HADOOP_CLASSPATH": "second.jar", "HADOOP_CONF_DIR": str(site)})
         self.assertIn("on this machine", done.stderr)
         self.assertEqual(self.output("options"), "side packed a\t1\nside packed bcd\t3\n")
         self.assertEqual(self.cluster.tusk("dfs", "-stat", "%u", "/user/ann/options/_SUCCESS"), "ann\n")
@@ -97,7 +99,9 @@ class Secured(JavaTest):
                "mapred.output.key.class": "org.apache.hadoop.io.Text", "mapred.output.value.class": "org.apache.hadoop.io.IntWritable", "prefixes": "note"}
         properties = "".join(f"<property><name>{name}</name><value>{value}</value></property>" for name, value in job.items())
         workflow = f"""<workflow-app xmlns="uri:oozie:workflow:0.5" name="w"><start to="a"/>
-            <action name="a"><java><main-class>Lengths</main-class><java-opts>-Xmx512m -Dnext=of-b</java-opts><arg>/lines</arg><arg>of-a</arg>
+            <action name="a"><java>
+              <configuration><property><name>oozie.launcher.mapreduce.map.java.opts</name><value>-Dnext="of b"</value></property></configuration>
+              <main-class>Lengths</main-class><java-opts>-Xmx512m -Dother='a b'</java-opts><arg>/lines</arg><arg>of-a</arg>
               <capture-output/></java><ok to="b"/><error to="fail"/></action>
             <action name="b"><map-reduce><configuration>{properties}</configuration><file>side.txt#note</file></map-reduce><ok to="c"/><error to="fail"/></action>
             <decision name="c"><switch><case to="end">${{hadoop:counters('b')[RECORDS][MAP_IN] eq 2}}</case><default to="fail"/></switch></decision>
@@ -113,7 +117,7 @@ class Secured(JavaTest):
         (self.cluster.scratch / "job.properties").write_text("oozie.wf.application.path=/user/ann/app\n")
         run = tusk("oozie", "job", "-run", "-config", "job.properties").split()[1]
         self.assertEqual(tusk("oozie", "job", "-poll", run, "-timeout", "5", timeout=400).split()[-1], "SUCCEEDED", tusk("oozie", "job", "-log", run))
-        self.assertEqual((self.output("of-a"), self.output("of-b")), (LENGTHS, "side a\t1\nside bcd\t3\n"))
+        self.assertEqual((self.output("of-a"), self.output("of b")), (LENGTHS, "side a\t1\nside bcd\t3\n"))
 
 
 class Examples(JavaTest):

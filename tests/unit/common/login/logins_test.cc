@@ -14,7 +14,7 @@ class DelegationTokens : public testing::Test {
   void SetUp() override {
     ASSERT_TRUE(config.Set(kProxyUsers.name, "hue for * from *").ok());
     logins =
-        Logins::Make(config, {net::WireKey{}, "tusk", [this](const net::Identity& id) { return Revoke(id); }, &clock}).value();
+        Logins::Make(config, {net::WireKey{}, {"tusk"}, [this](const net::Identity& id) { return Revoke(id); }, &clock}).value();
   }
   void TearDown() override { net::UseTokenState(std::make_shared<net::TokenState>()); }
 

@@ -31,7 +31,7 @@ TEST(PrincipalRules, TheFirstRuleThatMatchesWholeDecides) {
 }
 
 TEST(ProxyUsers, ActOnlyForListedUsersFromListedAddresses) {
-  const ProxyUsers proxies = ProxyUsers::Parse("hue for ann, bob from 10.0.0.0/24,10.1.1.1; livy for * from *", "tusk").value();
+  const ProxyUsers proxies = ProxyUsers::Parse("hue for ann, bob from 10.0.0.0/24,10.1.1.1; livy for * from *", {"tusk"}).value();
   EXPECT_TRUE(proxies.Check("hue", "bob", "10.0.0.255").ok());
   EXPECT_TRUE(proxies.Check("hue", "ann", "10.1.1.1").ok());
   EXPECT_TRUE(proxies.Check("livy", "cat", "192.0.2.1").ok());
@@ -40,7 +40,7 @@ TEST(ProxyUsers, ActOnlyForListedUsersFromListedAddresses) {
   EXPECT_FALSE(proxies.Check("ann", "bob", "10.0.0.1").ok());
   EXPECT_FALSE(proxies.Check("livy", "tusk", "10.0.0.1").ok());
   for (const char* wrong : {"hue", "hue for ann", "hue for from *", "hue for ann from host", "hue for * from 10.0.0.0/33"})
-    EXPECT_FALSE(ProxyUsers::Parse(wrong, "").ok()) << wrong;
+    EXPECT_FALSE(ProxyUsers::Parse(wrong, {}).ok()) << wrong;
 }
 
 TEST(BindName, EscapesWhatWouldChangeTheName) {
