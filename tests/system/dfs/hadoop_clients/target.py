@@ -55,7 +55,9 @@ def tusk(subnet, *flags):
 def tusk_with_token(subnet, *flags):
     with tusk(subnet, "--secure", "--set", "login.hadoop_protection=privacy", *flags) as target:
         target.cluster.tusk("security", "token", USER, "--hadoop", "login")
-        target.settings = {"hadoop.rpc.protection": "privacy", "dfs.encrypt.data.transfer.cipher.suites": "AES/CTR/NoPadding"}
+        target.cluster.tusk("security", "token", "ann", "--hadoop", "ann")
+        target.settings = {"hadoop.rpc.protection": "privacy", "dfs.encrypt.data.transfer.cipher.suites": "AES/CTR/NoPadding",
+                           "test.tokens.of.ann": target.scratch / "ann/tokens"}
         with mock.patch.dict(os.environ, HADOOP_TOKEN_FILE_LOCATION=str(target.scratch / "login/tokens")):
             yield target
 

@@ -9,7 +9,12 @@ from pathlib import Path
 
 import maven
 import selection
-from apache_hadoop import RealHdfs, client_libraries, server_libraries, write_configuration
+from apache_hadoop import (
+    RealHdfs,
+    client_libraries,
+    server_libraries,
+    write_configuration,
+)
 from apache_yarn import start_yarn, yarn_settings
 from local_cluster import BIN, LocalCluster, set_flags
 from waiting import wait_until

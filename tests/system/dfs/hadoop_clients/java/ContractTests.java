@@ -1,4 +1,6 @@
+import java.io.File;
 import java.io.IOException;
+import java.security.PrivilegedExceptionAction;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.hadoop.conf.Configuration;
@@ -15,6 +17,8 @@ import org.apache.hadoop.fs.contract.AbstractContractCopyFromLocalTest;
 import org.apache.hadoop.fs.contract.AbstractFSContract;
 import org.apache.hadoop.fs.contract.hdfs.HDFSContract;
 import org.apache.hadoop.ipc.RemoteException;
+import org.apache.hadoop.security.Credentials;
+import org.apache.hadoop.security.UserGroupInformation;
 import org.junit.Before;
 import org.junit.runner.Description;
 import org.junit.runner.JUnitCore;
@@ -56,7 +60,10 @@ public final class ContractTests extends RunListener {
         superuser.mkdirs(root);
         superuser.setOwner(root, "ann", null);
       }
-      return FileSystem.get(superuser.getUri(), superuser.getConf(), "ann");
+      UserGroupInformation ann = UserGroupInformation.createRemoteUser("ann");
+      String tokens = superuser.getConf().get("test.tokens.of.ann");
+      if (tokens != null) ann.addCredentials(Credentials.readTokenStorageFile(new File(tokens), superuser.getConf()));
+      return ann.doAs((PrivilegedExceptionAction<FileSystem>) () -> FileSystem.get(superuser.getConf()));
     }
 
     @Override protected IOException unwrapException(IOException error) { return unwrap(error); }
