@@ -8,7 +8,7 @@ endif()
 tusk_library(ingest_databases_changes SOURCES change_files.cc change_spool.cc net_changes.cc numeric_width.cc subscription_options.cc subscription_state.cc
   DEPS tusk::common_json tusk::dfs_client tusk::ingest_databases_address tusk::ingest_databases_change_source tusk::sqlgateway_protocol tusk::sqlgateway_rowlog)
 tusk_library(ingest_databases_replicas
-  SOURCES column_changes.cc enum_types.cc history.cc key_indexes.cc maintenance.cc replica.cc replica_searches.cc staged_changes.cc view_columns.cc workspace.cc
+  SOURCES column_changes.cc enum_types.cc history.cc history_rules.cc key_indexes.cc maintenance.cc replica.cc replica_searches.cc staged_changes.cc view_columns.cc workspace.cc
   DEPS tusk::ingest_databases_changes tusk::sqlgateway_warehouse)
 tusk_library(ingest_databases_follower SOURCES background_copy.cc batch.cc batch_copies.cc follower.cc follower_copies.cc
   DEPS tusk::ingest_databases_replicas tusk::sqlgateway_subscription_status)

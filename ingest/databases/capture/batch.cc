@@ -78,6 +78,8 @@ void Batch::RevertToLastCommit(const TableName& table) {
   state.table = before.table;
   state.identity = before.identity;
   state.source_names = before.source_names;
+  state.has_lost_log |= before.has_lost_log;
+  state.has_history_gaps = before.has_history_gaps;
   for (const std::vector<RenamedColumn>& renamed : renames_[table]) NoteSourceNames(renamed, &state);
 }
 
@@ -90,6 +92,7 @@ void Batch::StopAsMissing(const TableName& table) {
 void Batch::Stop(const TableName& table, std::string reason) {
   RevertToLastCommit(table);
   StateOf(table).error = std::move(reason);
+  StateOf(table).complete_until_us = CompleteUntilMicros(table);
 }
 
 void Batch::RetractChanges(const TableName& table) {
@@ -302,9 +305,10 @@ void Batch::ObeyDefinition(int64_t refreshes) {
     return entry.second.archive_of.empty() || ReplicaOf(entry.first).CheckHasNoArchivedRows().ok();
   };
   if (is_refreshed) std::erase_if(next_.tables, is_forgotten);
-  for (const auto& [name, state] : next_.tables) {
+  for (auto& [name, state] : next_.tables) {
     if (IsSpooled(name)) continue;
     const bool is_retried = is_refreshed && !state.error.empty();
+    if (is_retried && !state.is_postponed()) state.acknowledged_error = state.error;
     if (is_retried || state.text_columns != with_.options.TextColumnsOf(name)) to_copy_.insert(name);
   }
 }

@@ -86,6 +86,8 @@ class Batch final : public ChangeSink {
   // Gives the replica the described columns, without rows.
   Result<Replica> RedefineForCopy(const SourceSnapshot::Table& described);
   Status CopyRows(SourceSnapshot& snapshot, const SourceSnapshot::Table& described, int64_t time_us);
+  // Returns the time up to which the committed history is complete, or 0 if that is unknown.
+  int64_t CompleteUntilMicros(const TableName& table) const;
   TableState& StateOf(const TableName& table);
   Replica ReplicaOf(const TableName& table);
   void RevertToLastCommit(const TableName& table);

@@ -4,6 +4,7 @@
 
 #include "common/base/try.h"
 #include "ingest/databases/capture/batch.h"
+#include "ingest/databases/capture/history_rules.h"
 
 namespace tusk::databases::capture {
 namespace {
@@ -36,7 +37,16 @@ void Batch::UseSpool(ChangeSpool& spool, int64_t copied_at_us) {
 }
 
 void Batch::CopyAllAgain() {
-  for (const auto& [name, state] : next_.tables) to_copy_.insert(name);
+  for (auto& [name, state] : next_.tables) {
+    to_copy_.insert(name);
+    state.has_lost_log = true;
+  }
+}
+
+int64_t Batch::CompleteUntilMicros(const TableName& table) const {
+  const auto state = committed_.tables.find(table);
+  if (state == committed_.tables.end()) return 0;
+  return state->second.error.empty() ? committed_.time_us : state->second.complete_until_us;
 }
 
 Result<Replica> Batch::RedefineForCopy(const SourceSnapshot::Table& described) {
@@ -49,8 +59,13 @@ Result<Replica> Batch::RedefineForCopy(const SourceSnapshot::Table& described) {
   // The replica matches columns by their ids, so renamed ones get the number of their old place.
   if (!state.source_names.empty()) {
     before = WithPlacesAsIds(std::move(before));
-    for (SourceColumn& column : after.columns)
-      column.id = std::ranges::find(state.source_names, column.name) - state.source_names.begin() + 1;
+    for (SourceColumn& column : after.columns) {
+      const auto known = std::ranges::find(state.source_names, column.name);
+      // The user may have given a new name to a column of the history.
+      const bool is_new =
+          known == state.source_names.end() && std::ranges::count(before.columns, column.name, &SourceColumn::name) == 0;
+      column.id = is_new ? 0 : known - state.source_names.begin() + 1;
+    }
   }
   Replica replica(with_.workspace, with_.subscription_id, with_.options, std::move(before), state.text_columns);
   TUSK_TRY(replica.Redefine(after, false));
@@ -60,6 +75,9 @@ Result<Replica> Batch::RedefineForCopy(const SourceSnapshot::Table& described) {
 Status Batch::CopyRows(SourceSnapshot& snapshot, const SourceSnapshot::Table& described, int64_t time_us) {
   const SourceTable& table = described.table;
   TUSK_TRY(with_.progress(&table.name, 0));
+  // The snapshot was taken after `time_us`, and may have waited for transactions.
+  TUSK_ASSIGN(const bool has_gap,
+              ReplicaOf(table.name).RecordGap(CompleteUntilMicros(table.name), std::max(time_us, with_.now_us())));
   TUSK_ASSIGN(Replica replica, RedefineForCopy(described));
   std::string lines;
   int64_t rows = 0;
@@ -87,6 +105,9 @@ Status Batch::CopyRows(SourceSnapshot& snapshot, const SourceSnapshot::Table& de
   state.table = table;
   state.identity = described.provenance.identity;
   state.source_names.clear();
+  state.has_lost_log = false;
+  state.acknowledged_error.clear();
+  state.has_history_gaps = has_gap;
   state.copied_rows = rows;
   return with_.progress(&table.name, rows);
 }
@@ -117,6 +138,10 @@ Status Batch::Copy(SourceSnapshot& snapshot, const TableName& table, int64_t tim
   state.revision = described->revision;
   if (!state.archive_of.empty() || described->provenance.omits_changes) {
     if (const Status checked = ReplicaOf(table).CheckHasNoArchivedRows(); !checked.ok()) return StopOnError(table, checked);
+  }
+  if (std::optional<std::string> reason = WhyHistoryStopsCopy(with_.options, state, described->table)) {
+    Stop(table, std::move(*reason));
+    return OkStatus();
   }
   state.archive_of = described->provenance.omits_changes ? described->provenance.identity : "";
   state.error.clear();

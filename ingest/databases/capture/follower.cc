@@ -7,6 +7,7 @@
 
 #include "common/base/clock.h"
 #include "common/base/try.h"
+#include "ingest/databases/capture/history_rules.h"
 #include "sqlgateway/storage/tables/checkpoint.h"
 
 namespace tusk::databases::capture {
@@ -223,6 +224,11 @@ void Follower::ShowState() {
     if (!table.archive_of.empty()) {
       warning += warning.empty() ? "" : "; ";
       warning += "the publication leaves out or has left out some changes, so the copy is an archive and may differ";
+    }
+    if (table.has_history_gaps) {
+      warning += warning.empty() ? "" : "; ";
+      warning += "the history can miss versions in the periods that " + HistoryGapsNameOf(with_.options.TargetOf(name)).Text() +
+                 " lists";
     }
     for (const std::string& column : table.text_columns) {
       if (table.table.columns.empty() || std::ranges::count(table.table.columns, column, &SourceColumn::name) > 0) continue;

@@ -12,6 +12,8 @@ namespace {
 
 constexpr size_t kHistoryTimeColumns = 2;
 
+std::string HistoryTime(int64_t time_us) { return FormatSql("CAST({} AS TIMESTAMPTZ)", SqlString(TimestampText(time_us))); }
+
 // The query returns the columns of warehouse::ChangedRows, by position.
 Status StoreVersions(Workspace& workspace, const warehouse::Target& history, const std::string& select) {
   const std::string names = std::string(warehouse::kOldFileColumn) + ", " + std::string(warehouse::kOldRowColumn) + ", " +
@@ -100,8 +102,6 @@ Status BeginHistory(warehouse::Context& context, const warehouse::Target& histor
 
 }  // namespace
 
-TableName HistoryNameOf(const TableName& table) { return {table.schema, table.name + "_history"}; }
-
 std::vector<SourceColumn> HistoryColumnsOf(std::vector<SourceColumn> columns) {
   for (const char* name : {"valid_from", "valid_to"}) columns.push_back({name, "timestamp with time zone"});
   return columns;
@@ -116,7 +116,7 @@ Status ApplyToHistory(Workspace& workspace, const warehouse::Target& history, co
 Status AlignHistory(Workspace& workspace, const warehouse::Target& history, const warehouse::Target& table, int64_t time_us) {
   warehouse::Context& context = workspace.context();
   const tables::Metadata& metadata = table.snapshot->metadata;
-  const std::string time = "CAST('" + TimestampText(time_us) + "' AS TIMESTAMPTZ)", columns = warehouse::ColumnList(metadata);
+  const std::string time = HistoryTime(time_us), columns = warehouse::ColumnList(metadata);
   const std::string begun = columns + ", " + time + " AS valid_from, CAST(NULL AS TIMESTAMPTZ) AS valid_to";
   if (history.snapshot->files.empty()) return BeginHistory(context, history, table, begun);
   const std::string open = warehouse::StoredRows(context, history, history.snapshot->files) + " WHERE valid_to IS NULL";
@@ -130,6 +130,20 @@ Status AlignHistory(Workspace& workspace, const warehouse::Target& history, cons
                            "tusk_file, file_row_number, CASE WHEN valid_from < " + time + " THEN 'u' ELSE 'd' END, " + columns +
                                ", valid_from, " + time));
   return StoreVersionsOf(workspace, history, table, places, "CAST(NULL AS VARCHAR), CAST(NULL AS BIGINT), 'i', " + begun);
+}
+
+Status AddHistoryGap(Workspace& workspace, const warehouse::Target& gaps, const warehouse::Target& history, int64_t from_us,
+                     int64_t to_us) {
+  warehouse::Context& context = workspace.context();
+  std::string from = HistoryTime(from_us);
+  if (from_us == 0)
+    from = FormatSql("(SELECT coalesce(max(coalesce(valid_to, valid_from)), {}) FROM {})", RawSql(from),
+                     RawSql(warehouse::RowSource(context, history)));
+  TUSK_ASSIGN(warehouse::Written written,
+              warehouse::WriteDataFiles(
+                  context, gaps, FormatSql("SELECT {} AS gap_from, {} AS gap_to", RawSql(from), RawSql(HistoryTime(to_us)))));
+  warehouse::AddChange(context, gaps, std::move(written), {}, kSubscriptionOperation);
+  return OkStatus();
 }
 
 }  // namespace tusk::databases::capture

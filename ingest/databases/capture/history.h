@@ -8,11 +8,13 @@
 
 namespace tusk::databases::capture {
 
-TableName HistoryNameOf(const TableName& table);
 std::vector<SourceColumn> HistoryColumnsOf(std::vector<SourceColumn> columns);
 
 Status ApplyToHistory(Workspace& workspace, const warehouse::Target& history, const StagedChanges& staged);
 // Ends the versions that the table no longer has, and begins one for each of its other rows.
 Status AlignHistory(Workspace& workspace, const warehouse::Target& history, const warehouse::Target& table, int64_t time_us);
+// Adds a row to the table of gaps. If `from_us` is 0, the gap begins at the history's last change.
+Status AddHistoryGap(Workspace& workspace, const warehouse::Target& gaps, const warehouse::Target& history, int64_t from_us,
+                     int64_t to_us);
 
 }  // namespace tusk::databases::capture

@@ -9,6 +9,7 @@
 #include "ingest/databases/capture/column_changes.h"
 #include "ingest/databases/capture/enum_types.h"
 #include "ingest/databases/capture/history.h"
+#include "ingest/databases/capture/history_rules.h"
 #include "sqlgateway/execution/warehouse/changed_rows.h"
 #include "sqlgateway/execution/warehouse/data_files.h"
 #include "sqlgateway/execution/warehouse/delta_properties.h"
@@ -92,13 +93,13 @@ TableName Replica::NameOf(bool of_history) const {
   return of_history ? HistoryNameOf(options_.TargetOf(source_.name)) : options_.TargetOf(source_.name);
 }
 
-Result<std::optional<warehouse::Target>> Replica::FindOwn(bool of_history) {
-  TUSK_ASSIGN(std::optional<warehouse::Target> table, workspace_.Find(NameOf(of_history)));
+Result<std::optional<warehouse::Target>> Replica::FindOwn(const TableName& name) {
+  TUSK_ASSIGN(std::optional<warehouse::Target> table, workspace_.Find(name));
   if (!table) return table;
   const auto& properties = table->snapshot->metadata.configuration;
   if (const auto mark = properties.find(kSubscriptionProperty); mark != properties.end() && mark->second == mark_) return table;
   return sql::Refuse(sql::sqlstate::kDuplicateTable,
-                     "the table " + NameOf(of_history).Text() + " exists, and the subscription has not created it for this one",
+                     "the table " + name.Text() + " exists, and the subscription has not created it for this one",
                      "Drop or rename it, and run ALTER SUBSCRIPTION ... REFRESH PUBLICATION.");
 }
 
@@ -109,7 +110,7 @@ Status Replica::ReadNumericWidths() {
   }
   for (const bool of_history : {false, true}) {
     if (widths_.empty() || (of_history && !options_.history)) break;
-    TUSK_ASSIGN(const std::optional<warehouse::Target> table, FindOwn(of_history));
+    TUSK_ASSIGN(const std::optional<warehouse::Target> table, FindOwn(NameOf(of_history)));
     if (!table) continue;
     const std::vector<tables::Field>& fields = table->snapshot->metadata.fields;
     for (auto& [index, width] : widths_) {
@@ -140,7 +141,7 @@ Status Replica::WidenNumerics(const std::function<std::vector<std::string_view>(
 
 Result<warehouse::Target> Replica::Open(bool of_history) {
   TUSK_TRY(ReadNumericWidths());
-  TUSK_ASSIGN(std::optional<warehouse::Target> table, FindOwn(of_history));
+  TUSK_ASSIGN(std::optional<warehouse::Target> table, FindOwn(NameOf(of_history)));
   TUSK_ASSIGN(const std::vector<tables::Field> fields, workspace_.FieldsOf(StoredColumns(source_, of_history)));
   if (table && HaveSameFields(table->snapshot->metadata.fields, fields)) return std::move(*table);
   return sql::Refuse(sql::sqlstate::kInvalidTableDefinition,
@@ -152,7 +153,7 @@ Status Replica::RedefineTable(const SourceTable& source, bool of_history, bool k
   warehouse::Context& context = workspace_.context();
   const std::vector<SourceColumn> columns = StoredColumns(source, of_history);
   TUSK_ASSIGN(const std::vector<tables::Field> fields, workspace_.FieldsOf(columns));
-  TUSK_ASSIGN(const std::optional<warehouse::Target> old, FindOwn(of_history));
+  TUSK_ASSIGN(const std::optional<warehouse::Target> old, FindOwn(NameOf(of_history)));
   tables::Metadata metadata = old ? old->snapshot->metadata : NewTableMetadata(options_, mark_);
   const ColumnChanges changes = PlanColumnChanges({source_.columns, metadata.fields}, {columns, fields}, initial,
                                                   of_history ? "r.valid_to IS NULL" : "true");
@@ -217,7 +218,7 @@ Status Replica::Redefine(const SourceTable& source, bool keeps_rows, const Initi
 }
 
 Status Replica::CheckHasNoArchivedRows() {
-  TUSK_ASSIGN(const std::optional<warehouse::Target> table, FindOwn(false));
+  TUSK_ASSIGN(const std::optional<warehouse::Target> table, FindOwn(NameOf(false)));
   if (!table || table->snapshot->files.empty()) return OkStatus();
   return sql::Refuse(
       sql::sqlstate::kNotSupported,
@@ -244,6 +245,25 @@ Status Replica::AlignHistoryAt(int64_t time_us) {
   TUSK_TRY(AlignHistory(workspace_, history, table, time_us));
   workspace_.DeleteReplacedFiles();
   return OkStatus();
+}
+
+Result<bool> Replica::RecordGap(int64_t from_us, int64_t to_us) {
+  if (!options_.history) return false;
+  TUSK_ASSIGN(const std::optional<warehouse::Target> history, FindOwn(NameOf(true)));
+  if (!history) return false;
+  const TableName name = HistoryGapsNameOf(NameOf(false));
+  tables::Metadata metadata = NewTableMetadata(options_, mark_);
+  TUSK_ASSIGN(metadata.fields,
+              workspace_.FieldsOf({{"gap_from", "timestamp with time zone"}, {"gap_to", "timestamp with time zone"}}));
+  TUSK_ASSIGN(std::optional<warehouse::Target> gaps, FindOwn(name));
+  if (!gaps) {
+    TUSK_ASSIGN(gaps, workspace_.Create(name, metadata));
+  }
+  if (!HaveSameFields(gaps->snapshot->metadata.fields, metadata.fields))
+    return sql::Refuse(sql::sqlstate::kInvalidTableDefinition, "the table " + name.Text() + " has been altered",
+                       "Rename it, and run ALTER SUBSCRIPTION ... REFRESH PUBLICATION.");
+  TUSK_TRY(AddHistoryGap(workspace_, *gaps, *history, from_us, to_us));
+  return true;
 }
 
 Status Replica::Apply(const NetChanges& changes) {
@@ -299,11 +319,11 @@ Status Replica::Truncate(int64_t time_us) {
 
 void Replica::Discard() {
   // Another table of the source may have the same name in Tusk.
-  for (const bool of_history : {false, true}) {
+  for (const TableName& name : {NameOf(false), NameOf(true), HistoryGapsNameOf(NameOf(false))}) {
     for (const warehouse::TableChange& change : workspace_.context().transaction.tables()) {
-      if (NameOf(of_history) != TableName{change.schema, change.name}) continue;
+      if (name != TableName{change.schema, change.name}) continue;
       const auto& properties = (change.metadata ? *change.metadata : change.base_snapshot->metadata).configuration;
-      if (properties.at(kSubscriptionProperty) == mark_) workspace_.Discard(NameOf(of_history));
+      if (properties.at(kSubscriptionProperty) == mark_) workspace_.Discard(name);
       break;
     }
   }

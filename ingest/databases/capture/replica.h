@@ -31,6 +31,8 @@ class Replica {
   // The history does not get these lines of COPY's text format.
   Status Append(std::string_view lines);
   Status AlignHistoryAt(int64_t time_us);
+  // Records a period for which the history can miss versions. Returns false if there is no history yet.
+  Result<bool> RecordGap(int64_t from_us, int64_t to_us);
 
   Status Apply(const NetChanges& changes);
   Status Truncate(int64_t time_us);
@@ -49,7 +51,7 @@ class Replica {
   Status WidenNumerics(const std::function<std::vector<std::string_view>()>& rows);
   std::vector<SourceColumn> StoredColumns(const SourceTable& source, bool of_history) const;
   TableName NameOf(bool of_history) const;
-  Result<std::optional<warehouse::Target>> FindOwn(bool of_history);
+  Result<std::optional<warehouse::Target>> FindOwn(const TableName& name);
   // Fails unless the table has the columns of the source.
   Result<warehouse::Target> Open(bool of_history);
   Status RedefineTable(const SourceTable& source, bool of_history, bool keeps_rows, const InitialValues& initial);

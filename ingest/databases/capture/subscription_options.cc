@@ -52,6 +52,7 @@ Result<SubscriptionOptions> ParseSubscriptionOptions(const std::map<std::string,
   SubscriptionOptions parsed;
   const std::map<std::string, bool*> switches{{"connect", &parsed.connects},
                                               {"history", &parsed.history},
+                                              {"stop_at_history_gap", &parsed.stop_at_history_gap},
                                               {"deletion_vectors", &parsed.deletion_vectors},
                                               {"change_data_feed", &parsed.change_data_feed}};
   for (const auto& [name, value] : options) {
@@ -72,6 +73,7 @@ Result<SubscriptionOptions> ParseSubscriptionOptions(const std::map<std::string,
       parsed.of_source[name] = value;
     }
   }
+  if (parsed.stop_at_history_gap && !parsed.history) return InvalidArgument("stop_at_history_gap needs history = true");
   return parsed;
 }
 

@@ -22,7 +22,7 @@ struct SubscriptionOptions {
   std::string source{};
   // If it is empty, each table goes into a schema with the name of the source's.
   std::string schema{};
-  bool connects = true, history = false, deletion_vectors = true, change_data_feed = true;
+  bool connects = true, history = false, stop_at_history_gap = false, deletion_vectors = true, change_data_feed = true;
   std::chrono::milliseconds commit_interval{500};
   std::set<std::string> text_columns{};
   std::map<std::string, std::string> of_source{};

@@ -48,6 +48,10 @@ boost::json::object JsonOfTable(const TableState& state) {
           {"archive_of", state.archive_of},
           {"identity", state.identity},
           {"source_names", boost::json::array(state.source_names.begin(), state.source_names.end())},
+          {"complete_until_us", state.complete_until_us},
+          {"has_lost_log", state.has_lost_log},
+          {"acknowledged_error", state.acknowledged_error},
+          {"has_history_gaps", state.has_history_gaps},
           {"copied_rows", state.copied_rows}};
 }
 
@@ -64,6 +68,12 @@ TableState TableOfJson(const boost::json::value& json) {
     if (state.table.key.back() >= state.table.columns.size()) throw std::out_of_range("a key has an unknown column");
   }
   for (const boost::json::value& column : json.at("text_columns").as_array()) state.text_columns.emplace(column.as_string());
+  if (json.as_object().contains("complete_until_us")) {
+    state.complete_until_us = json.at("complete_until_us").as_int64();
+    state.has_lost_log = json.at("has_lost_log").as_bool();
+    state.acknowledged_error = StringAt(json, "acknowledged_error");
+    state.has_history_gaps = json.at("has_history_gaps").as_bool();
+  }
   if (json.as_object().contains("source_names")) {
     for (const boost::json::value& name : json.at("source_names").as_array()) state.source_names.emplace_back(name.as_string());
   }

@@ -35,6 +35,12 @@ struct TableState {
   std::string identity{};
   // After a rename that the copy has not followed, these are the names that its columns have at the source.
   std::vector<std::string> source_names{};
+  // A table that has stopped has all changes up to this time. Earlier releases have not stored it.
+  int64_t complete_until_us = 0;
+  // These two last until the next copy: a part of the source's log was never read, and the error that a refresh has answered.
+  bool has_lost_log = false;
+  std::string acknowledged_error{};
+  bool has_history_gaps = false;
 
   bool is_postponed() const { return revision == kRevisionOfPostponedCopy; }
   bool operator==(const TableState&) const = default;

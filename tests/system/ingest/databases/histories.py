@@ -27,6 +27,8 @@ class History:
         self.chance, self.table, self.numbers = chance, table, itertools.count(100)
         self.kind, self.is_everyday, self.has_live_view = chance.choice(self.KINDS), chance.random() < 0.5, chance.random() < 0.25
         self.stamp, self.done, self.versions = "s", [], set()
+        # For each version that a statement has made, a period in which that happened.
+        self.written = {}
 
     def statement(self, columns):
         """Returns it with the name that the stamp has afterwards."""
@@ -94,11 +96,14 @@ class Histories:
                     self.assertTrue(self.attempt(f"DELETE FROM {history.table} WHERE id > 6", chance))
                 for _ in range(STATEMENTS):
                     statement, stamp = history.statement(self.columns(history.table))
+                    began = time.time()
                     if self.attempt(statement, chance):
                         history.done.append(statement)
                         history.stamp = stamp
                         self.counts["statements"] += 1
-                    history.versions |= set(self.stamps(history))
+                    new = set(self.stamps(history)) - history.versions
+                    history.written |= dict.fromkeys(new, (began, time.time()))
+                    history.versions |= new
         finally:
             os.kill(process, signal.SIGCONT)
         if victim:
@@ -143,6 +148,12 @@ class Histories:
         if self.tusk.value(f"SELECT copied_rows FROM pg_stat_subscription_tables WHERE subname = '{self.name}' AND tablename = '{t}'") == FIRST_ROWS:
             self.counts["without a second copy"] += 1
             self.assertEqual(kept, history.versions)
+        if kept != history.versions:
+            self.counts["with missing versions"] += 1
+            gaps = self.tusk(f"TABLE {t}_history_gaps")
+            for version in history.versions - kept:
+                began, ended = history.written[version]
+                self.assertTrue(any(first.timestamp() <= ended and began <= last.timestamp() for first, last in gaps), f"{version} is missing outside of {gaps}")
         self.assertEqual(sorted(self.tusk(f"TABLE {t}_plain")), stamps)
         if history.has_live_view and not poll(lambda: sorted(self.tusk(f"TABLE {t}_live")) == stamps, 60, interval=0.2):
             self.fail(self.tusk(f"SELECT v::text FROM pg_continuous_views v WHERE v::text LIKE '%{t}_live%'"))

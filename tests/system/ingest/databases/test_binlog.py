@@ -95,6 +95,22 @@ class Binlog(BinlogCase):
             self.assert_same("t")
             self.assertEqual(self.rows("SELECT * FROM t_history WHERE id = 1"), [f"{old_row}|{self.rows('SELECT valid_from, valid_to FROM t_history WHERE id = 1')[0]}"])
 
+    def test_a_rename_in_a_lost_log_stops_a_table_with_a_history(self):
+        self.write("CREATE TABLE t (id int PRIMARY KEY, a text); INSERT INTO t VALUES (1, 'old')")
+        self.subscribe(options=", history")
+        self.disable()
+        self.write(f"ALTER TABLE t RENAME COLUMN a TO b; ALTER TABLE t ADD a text; UPDATE t SET b = 'new'; {RESET_LOG}")
+        self.alter("ENABLE")
+        self.await_text(self.status, "^failing.*REFRESH PUBLICATION")
+        self.alter("REFRESH PUBLICATION")
+        self.await_text(lambda: self.table_status("t"), "^stopped.*t_history RENAME COLUMN.*REFRESH PUBLICATION")
+        self.rows("ALTER TABLE t_history RENAME COLUMN a TO b")
+        self.alter("REFRESH PUBLICATION")
+        self.await_text(lambda: self.table_status("t"), "^ready")
+        self.write("UPDATE t SET a = 'last'")
+        self.assert_same("t")
+        self.assertEqual(self.rows("SELECT b, a FROM t_history ORDER BY valid_from"), ["old|", "new|", "new|last"])
+
     def test_the_history_keeps_versions_of_one_second_and_after_a_future_time(self):
         self.write("CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 0)")
         self.subscribe(options=", history")

@@ -52,6 +52,29 @@ class Schema(CaptureCase):
         self.assert_follows("t")
         self.assertRaisesRegex(psycopg.Error, 'does not (exist|have a column)', self.tusk, "TABLE plain")
 
+    def test_a_gap_of_the_history_is_recorded_or_stops_the_table(self):
+        self.source("CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 0)")
+        self.subscribe(", history")
+        known = self.source.value("UPDATE t SET n = 1 RETURNING now()")
+        self.assert_follows("t")
+        self.assertEqual(self.tusk("SELECT to_regclass('t_history_gaps')"), [(None,)])
+        self.source("ALTER TABLE t ALTER n TYPE int USING n + 1")
+        self.assert_follows("t")
+        self.assertIn(f"{self.name}.t_history_gaps", self.table_status("t", "warning")[0])
+        self.disable()
+        self.tusk(f"ALTER SUBSCRIPTION {self.name} SET (stop_at_history_gap = true)")
+        self.tusk(f"ALTER SUBSCRIPTION {self.name} ENABLE")
+        for _ in range(2):
+            self.source("ALTER TABLE t ALTER n TYPE int USING n + 1")
+            self.assertRegex(self.await_stop("t"), "can miss versions.*REFRESH PUBLICATION")
+            missed = self.source.value("UPDATE t SET n = 10 RETURNING now()")
+            self.source("UPDATE t SET n = 20")
+            self.catch_up()
+            self.refresh("t")
+            self.assert_follows("t")
+            for time, gaps in (known, 0), (missed, 1):
+                self.assertEqual(self.tusk.value(f"SELECT count(*) FROM t_history_gaps WHERE '{time}' BETWEEN gap_from AND gap_to"), gaps)
+
     def test_a_copy_that_waits_shows_as_lag_and_holds_up_no_other_table(self):
         self.source("CREATE TABLE small (id int)")
         self.subscribe()

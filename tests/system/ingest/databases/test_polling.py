@@ -67,6 +67,17 @@ class Polling(unittest.TestCase):
                 self.await_equal(self.postgres, query)
                 self.assertEqual(self.cluster.sql(USER, f"SELECT v FROM {table}_history ORDER BY v").split(), ["a", "b", "late"])
 
+    def test_a_renamed_column_stops_a_table_with_a_history(self):
+        self.postgres.query("CREATE TABLE named (id int PRIMARY KEY, a text, at bigserial); INSERT INTO named VALUES (1, 'old')")
+        name = self.subscribe(self.postgres, "named", "check_column = 'at', history = true")
+        self.await_equal(self.postgres, "TABLE named")
+        self.postgres.query("ALTER TABLE named RENAME a TO b; UPDATE named SET b = 'new', at = DEFAULT")
+        wait_until(lambda: "named_history RENAME COLUMN" in self.cluster.sql(USER, "SELECT error FROM pg_stat_subscription_tables"), "the advice")
+        self.cluster.sql(USER, "ALTER TABLE named_history RENAME COLUMN a TO b")
+        self.cluster.sql(USER, f"ALTER SUBSCRIPTION {name} REFRESH PUBLICATION")
+        self.await_equal(self.postgres, "TABLE named")
+        self.assertEqual(self.cluster.sql(USER, "SELECT b FROM named_history ORDER BY valid_from").split(), ["old", "new"])
+
     def test_null_and_future_timestamps_hide_nothing_and_deletions_are_missed(self):
         for schema, server in self.servers.items():
             with self.subTest(schema):
