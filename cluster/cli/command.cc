@@ -18,6 +18,7 @@
 #include "mapreduce/protocol/settings.h"
 #include "mapreduce/protocol/tasktracker_settings.h"
 #include "sqlgateway/values/protocol/autovacuum_settings.h"
+#include "sqlgateway/values/protocol/metastore_settings.h"
 #include "sqlgateway/values/protocol/settings.h"
 #include "tablets/protocol/settings.h"
 #include "workflow/protocol/settings.h"
@@ -25,26 +26,13 @@
 namespace tusk::cluster {
 
 config::Config::Schema AllSettings() {
-  return {dfs::kDfsSettings,
-          mr::kMapReduceSettings,
-          coordination::kCoordinationSettings,
-          sql::kSqlSettings,
-          sql::kIngestSettings,
-          observe::kLogSettings,
-          observe::kDaemonSettings,
-          security::kSecuritySettings,
-          mr::kIsolationSettings,
-          mr::kTaskTrackerSettings,
-          mr::kJobTrackerSettings,
-          dfs::kHdfsSettings,
-          tablets::kTabletSettings,
-          flow::kSchedulerSettings,
-          console::kConsoleSettings,
-          s3::kS3Settings,
-          dfs::kUndoSettings,
-          sql::kAutovacuumSettings,
-          login::kLoginSettings,
-          mr::kJavaSettings};
+  return {dfs::kDfsSettings,        mr::kMapReduceSettings,      coordination::kCoordinationSettings,
+          sql::kSqlSettings,        sql::kIngestSettings,        observe::kLogSettings,
+          observe::kDaemonSettings, security::kSecuritySettings, mr::kIsolationSettings,
+          mr::kTaskTrackerSettings, mr::kJobTrackerSettings,     dfs::kHdfsSettings,
+          tablets::kTabletSettings, flow::kSchedulerSettings,    console::kConsoleSettings,
+          s3::kS3Settings,          dfs::kUndoSettings,          sql::kAutovacuumSettings,
+          sql::kMetastoreSettings,  login::kLoginSettings,       mr::kJavaSettings};
 }
 
 std::optional<int> ParseDaemon(const Command& command, const Arguments& arguments) {

@@ -7,10 +7,14 @@
 #include "common/http/url.h"
 #include "common/login/delegation_token.h"
 #include "common/net/socket_address.h"
+#include "common/rpc/leader_client.h"
 #include "common/security/use_security.h"
 #include "common/text/ascii.h"
+#include "common/text/delimited.h"
 #include "dfs/client/file_system.h"
 #include "dfs/protocol/settings.h"
+#include "sqlgateway/values/protocol/metastore_settings.h"
+#include "sqlgateway/values/protocol/settings.h"
 
 namespace tusk::cluster {
 namespace {
@@ -65,7 +69,7 @@ NamedTexts FailoverProperties(const HadoopAddresses& cluster) {
 }
 
 // A client looks for the token whose service is the address that it connects to.
-std::string TokenFileFor(const HadoopAddresses& cluster, const net::Token& own) {
+std::string TokenFileFor(const HadoopAddresses& cluster, const net::Token& own, bool has_metastore) {
   const login::HadoopToken token = login::DeriveDelegationToken(own, own.identity.user, net::SecondsNow(), SecureRandom64());
   std::vector<login::HadoopToken> copies;
   const auto add = [&](std::string_view kind, const std::string& service) {
@@ -84,7 +88,20 @@ std::string TokenFileFor(const HadoopAddresses& cluster, const net::Token& own) 
     add(login::kHdfsTokenKind, "ha-hdfs:" + cluster.name);
     add(login::kWebHdfsTokenKind, "ha-swebhdfs:" + cluster.name);
   }
+  if (has_metastore) add(login::kMetastoreTokenKind, "");
   return login::ToTokenFile(copies);
+}
+
+Status WriteHiveSite(const config::Config& config, const HadoopClientFiles& files) {
+  TUSK_ASSIGN(const auto gateways, rpc::ParseAddressList(config.Get(sql::kGatewayAddress), 5432));
+  std::vector<std::string> uris;
+  uris.reserve(gateways.size());
+  for (const net::Endpoint& gateway : gateways)
+    uris.push_back("thrift://" + gateway.host + ":" + std::to_string(config.Get(sql::kMetastorePort)));
+  return WriteSiteFile(
+      files, "hive-site.xml",
+      {{"hive.metastore.uris", text::Join(uris, ",")}, {"hive.metastore.sasl.enabled", files.token ? "true" : "false"}},
+      {{"hive.metastore.warehouse.dir", "/user/hive/warehouse"}});
 }
 
 }  // namespace
@@ -113,11 +130,14 @@ Status WriteHadoopClientFiles(const config::Config& config, const HadoopClientFi
   TUSK_ASSIGN(const std::string others, SiteProperty(files.site, "dfs.nameservices"));
   if (!cluster.name.empty())
     failover.emplace_back("dfs.nameservices", others.empty() ? cluster.name : cluster.name + "," + others);
+  const bool has_metastore = config.Get(sql::kMetastorePort) != 0;
+  if (has_metastore) TUSK_TRY(WriteHiveSite(config, files));
   if (files.token) {
     // The client takes the first of these that the cluster offers.
     core.emplace_back("hadoop.rpc.protection", "privacy,integrity,authentication");
     hdfs.emplace_back("dfs.encrypt.data.transfer.cipher.suites", "AES/CTR/NoPadding");
-    TUSK_TRY(security::WriteSecretFile(files.directory + "/" + kHadoopTokenFile, TokenFileFor(cluster, *files.token)));
+    TUSK_TRY(
+        security::WriteSecretFile(files.directory + "/" + kHadoopTokenFile, TokenFileFor(cluster, *files.token, has_metastore)));
   }
   const std::string uri = "hdfs://" + (cluster.name.empty() ? cluster.namenodes.front().ToString() : cluster.name);
   TUSK_TRY(WriteSiteFile(files, "core-site.xml", {{"fs.defaultFS", uri}}, core));

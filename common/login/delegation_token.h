@@ -16,6 +16,7 @@
 namespace tusk::login {
 
 inline constexpr std::string_view kHdfsTokenKind = "HDFS_DELEGATION_TOKEN", kWebHdfsTokenKind = "SWEBHDFS delegation";
+inline constexpr std::string_view kMetastoreTokenKind = "HIVE_DELEGATION_TOKEN";
 
 struct DelegationId {
   std::string owner{}, renewer{}, real_user{};

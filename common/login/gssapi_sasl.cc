@@ -24,4 +24,16 @@ Result<std::string> GssapiSaslServer::Step(std::string_view response) {
   return std::string();
 }
 
+Result<std::string> GssapiSaslClient::Step(std::string_view challenge) {
+  if (!initiator_.is_established()) return initiator_.Initiate(challenge);
+  TUSK_ASSIGN(const std::string offer, initiator_.Unwrap(challenge, false));
+  for (const Protection protection : {kPrivacy, kIntegrity, kAuthentication}) {
+    if (offer.size() != 4 || (offer[0] & protection) == 0) continue;
+    chosen_ = protection;
+    const std::string longest_message(3, protection == kAuthentication ? '\0' : '\xff');
+    return initiator_.Wrap(static_cast<char>(protection) + longest_message, false);
+  }
+  return Denied("the server offers no protection that is known");
+}
+
 }  // namespace tusk::login

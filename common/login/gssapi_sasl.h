@@ -27,4 +27,19 @@ class GssapiSaslServer final : public SaslServer {
   Protections chosen_ = 0;
 };
 
+// Chooses the strongest protection that the server offers.
+class GssapiSaslClient final : public SaslMechanism {
+ public:
+  explicit GssapiSaslClient(std::string server_principal) : initiator_(std::move(server_principal)) {}
+
+  Result<std::string> Step(std::string_view challenge) override;
+  Protections chosen() const override { return chosen_; }
+  Result<std::string> Wrap(std::string_view message) override { return initiator_.Wrap(message, chosen_ >= kPrivacy); }
+  Result<std::string> Unwrap(std::string_view wrapped) override { return initiator_.Unwrap(wrapped, chosen_ >= kPrivacy); }
+
+ private:
+  KerberosInitiator initiator_;
+  Protections chosen_ = 0;
+};
+
 }  // namespace tusk::login

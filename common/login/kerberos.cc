@@ -104,7 +104,7 @@ bool IsKerberos(gss_OID mechanism) {
 
 }  // namespace
 
-KerberosAcceptor::~KerberosAcceptor() {
+KerberosContext::~KerberosContext() {
   if (context_ != GSS_C_NO_CONTEXT) ReleaseGss()(context_);
 }
 
@@ -115,7 +115,7 @@ Result<std::string> KerberosAcceptor::Accept(std::string_view token) {
   gss_buffer_desc input = BufferOf(token), output{};
   gss_name_t name = GSS_C_NO_NAME;
   gss_OID mechanism = GSS_C_NO_OID;
-  OM_uint32 major = Gss().accept(&minor, &context_, keys.get(), &input, GSS_C_NO_CHANNEL_BINDINGS, &name, &mechanism, &output,
+  OM_uint32 major = Gss().accept(&minor, context(), keys.get(), &input, GSS_C_NO_CHANNEL_BINDINGS, &name, &mechanism, &output,
                                  &flags, nullptr, nullptr);
   const GssName client(name);
   std::string reply = TakeBuffer(output);
@@ -129,7 +129,22 @@ Result<std::string> KerberosAcceptor::Accept(std::string_view token) {
   return reply;
 }
 
-Result<std::string> KerberosAcceptor::Wrap(std::string_view message, bool encrypted) {
+Result<std::string> KerberosInitiator::Initiate(std::string_view token) {
+  TUSK_TRY(CheckGssapi());
+  TUSK_ASSIGN(const GssName service, ImportName(principal_, kPrincipalNameOid));
+  constexpr OM_uint32 kFlags = GSS_C_MUTUAL_FLAG | GSS_C_SEQUENCE_FLAG | GSS_C_INTEG_FLAG | GSS_C_CONF_FLAG;
+  OM_uint32 minor = 0;
+  gss_OID_desc kerberos = OidOf(kKerberosOid);
+  gss_buffer_desc input = BufferOf(token), output{};
+  const OM_uint32 major = Gss().initiate(&minor, GSS_C_NO_CREDENTIAL, context(), service.get(), &kerberos, kFlags, 0,
+                                         GSS_C_NO_CHANNEL_BINDINGS, &input, nullptr, &output, nullptr, nullptr);
+  std::string reply = TakeBuffer(output);
+  if (GSS_ERROR(major) != 0) return GssFailure("cannot get a ticket for " + principal_ + " (run kinit first)", major, minor);
+  is_established_ = major == GSS_S_COMPLETE;
+  return reply;
+}
+
+Result<std::string> KerberosContext::Wrap(std::string_view message, bool encrypted) {
   OM_uint32 minor = 0;
   gss_buffer_desc input = BufferOf(message), output{};
   const OM_uint32 major = Gss().wrap(&minor, context_, encrypted ? 1 : 0, GSS_C_QOP_DEFAULT, &input, nullptr, &output);
@@ -137,7 +152,7 @@ Result<std::string> KerberosAcceptor::Wrap(std::string_view message, bool encryp
   return TakeBuffer(output);
 }
 
-Result<std::string> KerberosAcceptor::Unwrap(std::string_view wrapped, bool encrypted) {
+Result<std::string> KerberosContext::Unwrap(std::string_view wrapped, bool encrypted) {
   OM_uint32 minor = 0;
   gss_buffer_desc input = BufferOf(wrapped), output{};
   int was_encrypted = 0;

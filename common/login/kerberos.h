@@ -13,24 +13,49 @@ struct gss_ctx_id_struct;
 
 namespace tusk::login {
 
+class KerberosContext {
+ public:
+  KerberosContext() = default;
+  ~KerberosContext();
+  KerberosContext(const KerberosContext&) = delete;
+
+  Result<std::string> Wrap(std::string_view message, bool encrypted);
+  Result<std::string> Unwrap(std::string_view wrapped, bool encrypted);
+
+ protected:
+  gss_ctx_id_struct** context() { return &context_; }
+
+ private:
+  gss_ctx_id_struct* context_ = nullptr;
+};
+
 // Takes a ticket for any principal of the keytab, also inside SPNEGO.
-class KerberosAcceptor {
+class KerberosAcceptor : public KerberosContext {
  public:
   explicit KerberosAcceptor(std::string keytab) : keytab_(std::move(keytab)) {}
-  ~KerberosAcceptor();
-  KerberosAcceptor(const KerberosAcceptor&) = delete;
 
   // Returns what is to be sent to the client, which may be nothing.
   Result<std::string> Accept(std::string_view token);
   // The client's principal. It is empty until the client has proved it.
   const std::string& principal() const { return principal_; }
-  Result<std::string> Wrap(std::string_view message, bool encrypted);
-  Result<std::string> Unwrap(std::string_view wrapped, bool encrypted);
 
  private:
   const std::string keytab_;
-  gss_ctx_id_struct* context_ = nullptr;
   std::string principal_;
+};
+
+// Uses the user's ticket cache, and makes the server prove that it is `principal`.
+class KerberosInitiator : public KerberosContext {
+ public:
+  explicit KerberosInitiator(std::string principal) : principal_(std::move(principal)) {}
+
+  // Takes the server's token, which is empty at first, and returns what is to be sent to it.
+  Result<std::string> Initiate(std::string_view token);
+  bool is_established() const { return is_established_; }
+
+ private:
+  const std::string principal_;
+  bool is_established_ = false;
 };
 
 // Fails unless the keytab has a key for `principal`.

@@ -1,4 +1,4 @@
-// The server's side of a SASL exchange (RFC 4422), and the security layer that follows it.
+// A SASL exchange (RFC 4422), and the security layer that follows it.
 //
 // Errors: kPermissionDenied. After an error the object is of no more use.
 // Thread: one at a time.
@@ -20,11 +20,13 @@ using Protections = uint8_t;
 Result<Protections> ParseProtections(std::string_view list);
 std::string ProtectionsText(Protections protections);
 
-class SaslServer {
+// Either side of the exchange.
+class SaslMechanism {
  public:
-  virtual ~SaslServer() = default;
+  virtual ~SaslMechanism() = default;
 
-  // Takes the client's response, and returns the next challenge or the data that goes with the success.
+  // A server takes the client's response, and returns the next challenge or the data that goes with the success. A client does
+  // the reverse, and begins with an empty challenge.
   virtual Result<std::string> Step(std::string_view response) = 0;
   // What the client has chosen, or 0 until it has logged in. If it names several, the strongest is used.
   virtual Protections chosen() const = 0;
@@ -32,5 +34,6 @@ class SaslServer {
   virtual Result<std::string> Wrap(std::string_view message) = 0;
   virtual Result<std::string> Unwrap(std::string_view wrapped) = 0;
 };
+using SaslServer = SaslMechanism;
 
 }  // namespace tusk::login

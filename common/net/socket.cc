@@ -172,7 +172,10 @@ Status Socket::Apply(const SocketOptions& options) {
     return FromErrno(errno, "cannot set options of a socket without a peer");
   }
   ApplyOptions(fd_, options, IsLoopback(address));
-  return OkStatus();
+  if (!options.foreign || channel_ == nullptr) return OkStatus();
+  // A listener secures every socket that it accepts.
+  channel_.reset();
+  return fcntl(fd_, F_SETFL, 0) == 0 ? OkStatus() : FromErrno(errno, "cannot make a socket block");
 }
 
 bool Socket::filled() const { return (ahead_ && ahead_->begin < ahead_->end) || (channel_ && channel_->pending()); }

@@ -1,13 +1,10 @@
 #include "tablets/hbase/thrift_server.h"
 
 #include <glog/logging.h>
-#include <netinet/in.h>
-#include <netinet/tcp.h>
-#include <poll.h>
-#include <sys/socket.h>
 
 #include "common/base/random.h"
 #include "common/base/try.h"
+#include "common/net/idle_socket.h"
 #include "common/net/wire_security.h"
 #include "tablets/hbase/calls.h"
 #include "tablets/protocol/settings.h"
@@ -20,18 +17,6 @@ constexpr uint16_t kDefaultThriftPort = 9090;
 constexpr size_t kMaxConnections = 1000, kSpareConnections = 24;
 // This is how long a client may pause within a message, or not read its reply.
 constexpr std::chrono::seconds kMessagePatience{60};
-
-// The kernel then ends a connection whose client's machine has gone, which would otherwise count as idle forever.
-void EnableKeepAlive(const net::Socket& socket) {
-  const int on = 1, idle_seconds = 60;
-  ::setsockopt(socket.fd(), SOL_SOCKET, SO_KEEPALIVE, &on, sizeof on);
-  ::setsockopt(socket.fd(), IPPROTO_TCP, TCP_KEEPIDLE, &idle_seconds, sizeof idle_seconds);
-}
-
-bool HasEvent(const net::Socket& socket, int16_t events, int timeout_ms) {
-  pollfd watched{socket.fd(), events, 0};
-  return ::poll(&watched, 1, timeout_ms) > 0;
-}
 
 }  // namespace
 

@@ -12,7 +12,7 @@ MODULES = {
     "sqlgateway": ["values", "storage", "learning", "language", "execution", "api", "views", "server", "tools", "examples"],
     "sqlgateway/values": ["protocol", "types", "times", "strings"],
     "sqlgateway/storage": ["files", "tables", "rowlog", "catalog", "remote", "sorted_tables", "subscriptions"],
-    "sqlgateway/language": ["dialect", "functions", "analyzer", "hive"],
+    "sqlgateway/language": ["dialect", "functions", "analyzer", "hive", "metastore"],
     "sqlgateway/execution": ["engine", "jobs", "warehouse", "models"],
     "sqlgateway/server": ["worker", "command", "gateway"],
     "sqlgateway/tools": ["pig", "mahout", "shell"],

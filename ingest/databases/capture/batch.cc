@@ -299,9 +299,9 @@ Status Batch::Compare(const std::vector<ListedTable>& listed) {
 
 void Batch::ObeyDefinition(int64_t refreshes) {
   const bool is_refreshed = std::exchange(next_.refreshes, refreshes) != refreshes;
-  // An archive is remembered as long as it has rows, because its table may be published again.
+  // An archive is remembered as long as it has rows, and so is a history, because the table may be published again.
   const auto is_forgotten = [this](const auto& entry) {
-    if (entry.second.revision != kRevisionOfMissingTable) return false;
+    if (entry.second.revision != kRevisionOfMissingTable || ReplicaOf(entry.first).MayHaveHistory()) return false;
     return entry.second.archive_of.empty() || ReplicaOf(entry.first).CheckHasNoArchivedRows().ok();
   };
   if (is_refreshed) std::erase_if(next_.tables, is_forgotten);

@@ -15,11 +15,9 @@ std::vector<std::string> SourceColumnNames(const SourceTable& table) {
   return names;
 }
 
-// A renamed column keeps its place, so columns that were only appended or only dropped show no rename.
-bool MayShowRename(std::vector<std::string> before, const std::vector<std::string>& after) {
-  if (std::ranges::mismatch(before, after).in1 == before.end()) return false;
-  std::erase_if(before, [&after](const std::string& name) { return std::ranges::count(after, name) == 0; });
-  return before != after;
+// Even a column that is gone may have taken the name of a dropped one.
+bool MayShowRename(const std::vector<std::string>& before, const std::vector<std::string>& after) {
+  return std::ranges::mismatch(before, after).in1 != before.end();
 }
 
 }  // namespace

@@ -247,6 +247,12 @@ Status Replica::AlignHistoryAt(int64_t time_us) {
   return OkStatus();
 }
 
+bool Replica::MayHaveHistory() {
+  if (!options_.history) return false;
+  const auto history = workspace_.Find(NameOf(true));
+  return !history.ok() || history->has_value();
+}
+
 Result<bool> Replica::RecordGap(int64_t from_us, int64_t to_us) {
   if (!options_.history) return false;
   TUSK_ASSIGN(const std::optional<warehouse::Target> history, FindOwn(NameOf(true)));

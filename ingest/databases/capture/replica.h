@@ -31,6 +31,7 @@ class Replica {
   // The history does not get these lines of COPY's text format.
   Status Append(std::string_view lines);
   Status AlignHistoryAt(int64_t time_us);
+  bool MayHaveHistory();
   // Records a period for which the history can miss versions. Returns false if there is no history yet.
   Result<bool> RecordGap(int64_t from_us, int64_t to_us);
 

@@ -262,7 +262,9 @@ NameResolver::View NameResolver::ViewOf(const catalog::Relation& found) const {
   // Where others can write the text, or have put the owner's file there, it says nothing about what the owner wants.
   constexpr uint16_t kWrittenByOthers = 022;
   const bool is_word = found.owner == reader() || ((found.permission & kWrittenByOthers) == 0 && catalog_.IsSigned(found));
-  View view{is_word ? found.owner : reader(), ParseSearchPath(found.definition->search_path, found.owner)};
+  const bool reads_as_user = std::ranges::any_of(found.definition->options,
+                                                 [](const auto& option) { return option.first == catalog::kReadsAsUserOption; });
+  View view{is_word && !reads_as_user ? found.owner : reader(), ParseSearchPath(found.definition->search_path, found.owner)};
   if (found.schema == catalog::kTemporary) view.path.insert(view.path.begin(), found.schema);
   return view;
 }

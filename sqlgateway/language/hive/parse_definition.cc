@@ -1,4 +1,4 @@
-// CREATE and ALTER.
+// CREATE, REGISTER and ALTER.
 #include <utility>
 
 #include "common/text/ascii.h"
@@ -164,6 +164,33 @@ CreateMacro Parser::ParseCreateMacro() {
   if (!Accept("( )")) macro.parameters = ColumnDefinitions();
   macro.body = ParseExpression();
   return macro;
+}
+
+Register Parser::ParseRegister() {
+  Register parsed{.kind = Accept("database") ? Drop::Kind::kDatabase : Accept("view") ? Drop::Kind::kView : Drop::Kind::kTable};
+  CreateTable& object = parsed.object;
+  const bool is_table = parsed.kind == Drop::Kind::kTable;
+  if (is_table) Expect("table");
+  if (parsed.kind == Drop::Kind::kDatabase) {
+    object.name.schema = SchemaName();
+  } else {
+    object.name = QualifiedName();
+    object.columns = ColumnDefinitions();
+  }
+  if (is_table && Sees("partitioned by")) TableClause(&object);
+  if (!object.partition_names.empty()) Expected("the types of the partition columns");
+  if (Accept("owner")) parsed.owner = String();
+  if (parsed.kind != Drop::Kind::kView && Accept("location")) object.location = String();
+  if (is_table && object.location.empty()) Expected("LOCATION");
+  if (Accept("properties")) PropertyList(&object.properties);
+  while (object.partition_count > 0 && Sees("partition (")) {
+    parsed.partitions.push_back({Partition()});
+    if (Accept("location")) parsed.partitions.back().location = String();
+  }
+  if (parsed.kind != Drop::Kind::kView) return parsed;
+  Expect("as");
+  object.properties[kViewTextProperty] = String();
+  return parsed;
 }
 
 Statement Parser::ParseAlterTable() {

@@ -22,6 +22,7 @@ Statement Parser::ParseStatement() {
   // By default Hive ignores a missing macro even without IF EXISTS.
   if (Accept("drop temporary macro if exists") || Accept("drop temporary macro")) return DropMacro{Name()};
   if (Accept("create")) return ParseCreate();
+  if (Accept("register")) return ParseRegister();
   if (Accept("alter table")) return ParseAlterTable();
   if (Accept("alter view")) return ParseView(true);
   if (Accept("drop")) return ParseDrop();

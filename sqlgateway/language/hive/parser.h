@@ -125,6 +125,7 @@ class Parser {
   void Delimiters(Properties* properties);
   void PropertyList(Properties* properties);
   CreateMacro ParseCreateMacro();
+  Register ParseRegister();
   Statement ParseAlterTable();
 
   const std::string_view text_;

@@ -89,6 +89,17 @@ struct AddPartitions {
   bool if_not_exists = false, replace = false;
   std::vector<Partition> partitions{};
 };
+// Gives a name to what another engine has made.
+struct Register {
+  Drop::Kind kind = Drop::Kind::kTable;
+  // If it is empty, the user becomes the owner.
+  std::string owner{};
+  // A database has only the schema of the name, a location and properties. A view has its text among the properties.
+  CreateTable object{};
+  // An import may be repeated. Its files must exist, and a table has only the listed partitions.
+  bool is_import = true;
+  std::vector<AddPartitions::Partition> partitions{};
+};
 struct DropPartitions {
   TableName table{};
   std::vector<PartitionSpec> partitions{};
@@ -168,6 +179,6 @@ struct Maintain {
 
 using Statement =
     std::variant<Query, Inserts, CreateTable, CreateView, CreateDatabase, Drop, AddPartitions, DropPartitions, Truncate, Repair,
-                 AlterTable, Load, Show, Use, Set, Explain, Maintain, RenamePartition, CreateMacro, DropMacro>;
+                 AlterTable, Load, Show, Use, Set, Explain, Maintain, RenamePartition, CreateMacro, DropMacro, Register>;
 
 }  // namespace tusk::sql::hive

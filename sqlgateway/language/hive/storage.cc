@@ -43,12 +43,6 @@ Status UnsupportedStorage(const std::string& what, std::string hint = {}) {
   return Refuse(sqlstate::kNotSupported, what + " is not supported", std::move(hint));
 }
 
-std::string PropertyOr(const Properties& properties, const std::string& name, std::string fallback) {
-  const auto found = properties.find(name);
-  if (found == properties.end()) return fallback;
-  return found->second;
-}
-
 // Hive takes a number for the code of a byte, and otherwise only the first character.
 Result<std::string> DelimiterOf(const std::string& written) {
   int code = 0;
@@ -137,6 +131,26 @@ bool MatchesWildcards(std::string_view name, std::string_view pattern) {
 
 }  // namespace
 
+std::string PropertyOr(const Properties& properties, const std::string& name, std::string fallback) {
+  const auto found = properties.find(name);
+  if (found == properties.end()) return fallback;
+  return found->second;
+}
+
+std::string ProviderOf(const Properties& properties) {
+  std::string provider = text::ToLower(PropertyOr(properties, kProviderProperty, ""));
+  return provider == "hive" ? "" : provider;
+}
+
+bool IsOnlyForSpark(const Properties& properties) {
+  return !ProviderOf(properties).empty() && ProviderOf(properties) != "delta" &&
+         PropertyOr(properties, kFormatProperty, "").ends_with("SequenceFileInputFormat");
+}
+
+std::string EngineOfView(const Properties& properties) {
+  return properties.contains("presto_view") ? "Trino" : properties.contains("spark.sql.create.version") ? "Spark" : "";
+}
+
 std::optional<std::string> FileFormat::Option(std::string_view option) const {
   const auto found = std::ranges::find_if(options, [option](const auto& each) { return each.first == option; });
   return found == options.end() ? std::nullopt : std::optional(found->second);
@@ -154,6 +168,11 @@ Status CheckProperties(const Properties& properties) {
 
 Result<FileFormat> FileFormatOf(const Properties& properties) {
   TUSK_TRY(CheckProperties(properties));
+  if (ProviderOf(properties) == "delta")
+    return UnsupportedStorage("reading a Delta table as plain files", "Give it a name with REGISTER TABLE.");
+  if (IsOnlyForSpark(properties))
+    return UnsupportedStorage("Spark's own description of a " + ProviderOf(properties) + " table",
+                              "Use Spark, or read the files by their path.");
   const std::string stored = PropertyOr(properties, kFormatProperty, "textfile"),
                     serde = PropertyOr(properties, kSerdeProperty, "");
   for (const auto& [name, input_format, own_serde] : kBinaryFormats) {

@@ -21,6 +21,18 @@ inline constexpr char kBucketColumnsProperty[] = "bucket_field_name";
 // DROP TABLE deletes the files of an external table that has this property.
 inline constexpr char kPurgeProperty[] = "external.table.purge";
 inline constexpr std::string_view kDefaultPartition = "__HIVE_DEFAULT_PARTITION__";
+// Spark and Trino name the data source of a table in this property.
+inline constexpr char kProviderProperty[] = "spark.sql.sources.provider";
+// The query of a registered view, with qualified names.
+inline constexpr char kViewTextProperty[] = "view.expanded.text";
+
+std::string PropertyOr(const Properties& properties, const std::string& name, std::string fallback);
+// Returns the data source in lower case, or an empty text for a table in one of Hive's formats.
+std::string ProviderOf(const Properties& properties);
+// Whether the table's real columns and options are in properties that only Spark understands, as with USING csv.
+bool IsOnlyForSpark(const Properties& properties);
+// Returns Spark or Trino if a view is in the dialect of that engine, and otherwise an empty text.
+std::string EngineOfView(const Properties& properties);
 
 struct FileFormat {
   // This is csv, json, parquet, orc or avro.

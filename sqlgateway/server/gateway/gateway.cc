@@ -25,6 +25,7 @@
 #include "dfs/protocol/settings.h"
 #include "sqlgateway/server/gateway/background_process.h"
 #include "sqlgateway/server/gateway/compactor.h"
+#include "sqlgateway/server/gateway/metastore_server.h"
 #include "sqlgateway/server/gateway/pages.h"
 #include "sqlgateway/server/gateway/session.h"
 #include "sqlgateway/server/gateway/workers.h"
@@ -150,6 +151,7 @@ struct Gateway::Impl {
 
   std::optional<BackgroundProcess> views, subscription_process;
   std::optional<WorkerPool> login_work;
+  MetastoreServer metastore{{loop, workers, [this] { return next_attachment++; }}};
   std::once_flag stopped;
 };
 
@@ -229,6 +231,7 @@ Status Gateway::Impl::Open() {
     workers.Start();
     return true;
   });
+  TUSK_TRY(metastore.Start(config, endpoint.host));
   tasks.Spawn(AcceptForever());
   tasks.Spawn(CheckForever());
   return OkStatus();
@@ -404,6 +407,7 @@ void Gateway::Impl::Stop() {
     const TimePoint deadline = Clock::System().Now() + kStopPatience;
     while (!end_idle(false) && Clock::System().Now() < deadline) std::this_thread::sleep_for(kStopPause);
     end_idle(true);
+    metastore.Stop();
     if (views) views->Stop();
     if (subscription_process) subscription_process->Stop();
     http.Stop();

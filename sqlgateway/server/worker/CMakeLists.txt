@@ -5,7 +5,7 @@ if(TUSK_HAS_SQL)
       operations/convert_files.cc operations/copy_files.cc operations/export_files.cc
       operations/alter_table.cc operations/copy.cc operations/create_table.cc operations/create_view.cc operations/delete.cc operations/drop.cc
       hive/alter.cc hive/create_and_drop.cc hive/external_partitions.cc hive/file_changes.cc hive/file_writer.cc hive/hive.cc hive/hive_table.cc
-      hive/insert_rows.cc hive/load.cc hive/partitions.cc hive/plain_overwrite.cc hive/show.cc
+      hive/insert_rows.cc hive/load.cc hive/partitions.cc hive/plain_overwrite.cc hive/show.cc hive/database_attributes.cc hive/register.cc
       operations/explain.cc operations/grant.cc operations/indexes.cc operations/insert.cc operations/maintain.cc operations/merge.cc operations/query.cc operations/steps.cc operations/update.cc
       operations/create_model.cc operations/optimize.cc operations/autovacuum.cc operations/undo.cc operations/undrop.cc system/model_list.cc system/table_listings.cc
       client_messages.cc insert_batch.cc session_batches.cc session_replies.cc
@@ -22,7 +22,10 @@ if(TUSK_HAS_SQL)
     SOURCES remote/catalog_tables.cc remote/dispatch.cc remote/foreign_insert.cc remote/foreign_scan.cc remote/foreign_tables.cc
       remote/remote_context.cc remote/servers.cc remote/sorted_scan.cc remote/subscriptions.cc remote/user_mappings.cc
     DEPS tusk::sqlgateway_foreign_requests tusk::sqlgateway_remote tusk::sqlgateway_sorted_table tusk::sqlgateway_subscription_status tusk::sqlgateway_worker)
-  tusk_binary(tusk_sqlworker SHARED SOURCES main.cc DEPS tusk::sqlgateway_worker_remote)
+  tusk_library(sqlgateway_worker_metastore
+    SOURCES metastore/databases.cc metastore/dispatch.cc metastore/partition_changes.cc metastore/served_partitions.cc metastore/served_table.cc metastore/table_changes.cc
+    DEPS tusk::sqlgateway_metastore tusk::sqlgateway_worker)
+  tusk_binary(tusk_sqlworker SHARED SOURCES main.cc DEPS tusk::sqlgateway_worker_metastore tusk::sqlgateway_worker_remote)
   add_dependencies(sql_programs tusk_sqlviews)  # The gateway starts both.
   set_target_properties(tusk_sqlworker PROPERTIES INSTALL_RPATH "$ORIGIN/../lib/tusk")
 endif()

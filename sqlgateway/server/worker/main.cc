@@ -18,6 +18,7 @@
 #include "sqlgateway/execution/warehouse/warehouse.h"
 #include "sqlgateway/language/dialect/system_names.h"
 #include "sqlgateway/server/worker/catalog_tables.h"
+#include "sqlgateway/server/worker/metastore/operations.h"
 #include "sqlgateway/server/worker/remote/dispatch.h"
 #include "sqlgateway/server/worker/session.h"
 #include "sqlgateway/server/worker/settings.h"
@@ -120,6 +121,7 @@ int Serve() {
   Session session(engine, catalog, names, state, transaction, sequences, channel, control, use_user);
   Stages stages(*config, control);
   session.UseStages(&stages);
+  session.UseMetastore(AnswerMetastoreCall);
   session.UseRemoteDatabases(remote.get());
   channel.Send(link::kReady, "");
   channel.Flush();

@@ -42,6 +42,8 @@ constexpr size_t kMaxParsed = 200;
 constexpr size_t kLongToKeep = 4096;
 constexpr int kSnapshotTries = 4;
 constexpr int kTries = 12;  // of a statement that loses a race, and stands alone
+// No statement of Hive's language has this tag.
+constexpr const char* kMetastoreCallTag = "METASTORE CALL";
 
 bool ChangesRows(const dialect::Body& body) {
   return std::holds_alternative<dialect::Insert>(body) || std::holds_alternative<dialect::Update>(body) ||
@@ -154,6 +156,10 @@ void Session::HandleNow(const Message& message) {
   if (message.type == 'Q') {
     skipping_ = false;
     SimpleQuery(message.body.substr(0, message.body.find('\0')));
+    return Sync();
+  }
+  if (message.type == link::kMetastoreCall) {
+    MetastoreCall(message.body);
     return Sync();
   }
   if (message.type == 'H') {
@@ -306,6 +312,15 @@ void Session::SimpleQuery(const std::string& text) {
   }
 }
 
+void Session::MetastoreCall(const std::string& call) {
+  const auto statement =
+      std::make_shared<const dialect::Statement>(dialect::Statement{"", 0, kMetastoreCallTag, 0, dialect::Hive{call}});
+  const Result<Outcome> outcome = Execute(statement, {}, true);
+  if (outcome.ok()) return channel_.Send(link::kMetastoreReply, outcome->tag);
+  channel_.Send(link::kMetastoreError, EncodeSqlError(FromStatus(outcome.status())));
+  RollBack();
+}
+
 Status Session::Finish(Work& work) {
   TUSK_TRY(warehouse::CheckLocksBeforeCommit(work, HasStrictReads(state_)));
   TUSK_ASSIGN(const auto replaced, warehouse::CompactAddedFiles(work));
@@ -402,6 +417,10 @@ Result<Outcome> Session::Execute(const StatementPtr& statement, const std::vecto
 }
 
 Result<Outcome> Session::AnalyzeAndRun(Work& work, const dialect::Statement& statement) {
+  if (statement.tag == kMetastoreCallTag) {
+    TUSK_ASSIGN(std::string reply, metastore_(work, std::get<dialect::Hive>(statement.body).text));
+    return Outcome{std::move(reply)};
+  }
   std::vector<engine::Parameter> parameters(work.parameters.begin(), work.parameters.end());
   if (static_cast<size_t>(statement.parameters) > parameters.size())
     return Refuse(sqlstate::kUndefinedParameter, "there is no parameter $" + std::to_string(statement.parameters));

@@ -33,6 +33,9 @@ class Session {
 
   void UseStages(Stages* stages) { stages_ = stages; }
   void UseRemoteDatabases(RemoteDatabases* remote) { remote_ = remote; }
+  // The function takes and returns a Thrift message. It runs as a statement of its own.
+  using Metastore = Result<std::string> (*)(Work& work, std::string_view call);
+  void UseMetastore(Metastore metastore) { metastore_ = metastore; }
 
   void Attach(uint64_t attachment, SessionState state);
   Status DropTemporary();  // tables, views and sequences; also when the client has gone
@@ -68,6 +71,7 @@ class Session {
   Status InsertTogether(const InsertBatch& batch, std::span<const InsertBatch::Row> rows);
 
   void SimpleQuery(const std::string& text);
+  void MetastoreCall(const std::string& call);
   Status ParseMessage(std::string_view body);
   Status BindMessage(std::string_view body);
   Status DescribeMessage(std::string_view body);
@@ -140,6 +144,7 @@ class Session {
 
   Stages* stages_ = nullptr;
   RemoteDatabases* remote_ = nullptr;
+  Metastore metastore_ = nullptr;
   uint64_t attachment_ = 0;
   bool pending_ = false;        // messages since the last ReadyForQuery
   bool implicit_ = false;       // a transaction that nobody began is open

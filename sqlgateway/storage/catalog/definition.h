@@ -36,6 +36,9 @@ struct Definition {
   bool operator==(const Definition&) const = default;
 };
 
+// A view with this option never reads with its owner's privileges.
+inline constexpr char kReadsAsUserOption[] = "security_invoker";
+
 std::string ToJson(const Definition& definition);
 // kCorruption.
 Result<Definition> ParseDefinition(std::string_view json);

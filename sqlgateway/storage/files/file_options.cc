@@ -10,6 +10,7 @@
 #include "common/text/ascii.h"
 #include "common/text/date_pattern.h"
 #include "common/text/encoding.h"
+#include "sqlgateway/storage/files/hive_table.h"
 #include "sqlgateway/values/protocol/sql_error.h"
 
 namespace tusk::sql::files {
@@ -234,6 +235,7 @@ Result<FileOptions> ParseFileOptions(FileFormat format, const OptionList& list) 
                                                               : OptionScope::kCsv;
   for (const auto& [name, value] : list) {
     if (name.starts_with("hive.") || name.starts_with(kColumnTypePrefix)) continue;
+    if (name == kUnreadableOption) return Refuse(sqlstate::kNotSupported, value);
     const auto rule = OptionRules().find(name);
     if (rule == OptionRules().end()) return UnknownOption(name);
     if (rule->second.scope < narrowest && !(name == "match_columns" && IsTypedFormat(format)))

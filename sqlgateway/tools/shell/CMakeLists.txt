@@ -9,8 +9,8 @@ if(NOT libpq_FOUND OR NOT libedit_FOUND)
   return()
 endif()
 tusk_library(sqlgateway_shell
-  SOURCES backslash.cc command.cc connection.cc copy_files.cc describe.cc hive_command.cc hive_files.cc hive_progress.cc hive_session.cc interactive.cc interrupt.cc line_editor.cc output.cc session.cc
+  SOURCES backslash.cc command.cc connection.cc copy_files.cc describe.cc hive_command.cc hive_files.cc hive_import.cc hive_progress.cc hive_session.cc interactive.cc interrupt.cc line_editor.cc metastore_client.cc output.cc session.cc
           statement_help.cc statement_progress.cc statement_runner.cc
   DEPS tusk::sqlgateway_protocol tusk::sqlgateway_hive tusk::sqlgateway_shell_text tusk::common_cli tusk::common_config tusk::common_postgres tusk::common_security PkgConfig::libpq PkgConfig::libedit tusk::common_process
-       tusk::common_storage tusk::dfs_client)
+       tusk::common_storage tusk::dfs_client tusk::common_login tusk::sqlgateway_metastore)
 tusk_binary(tusk_sql SOURCES main.cc DEPS tusk::sqlgateway_shell)

@@ -7,6 +7,7 @@
 #include "common/cli/exit_code.h"
 #include "sqlgateway/language/hive/script.h"
 #include "sqlgateway/tools/shell/command.h"
+#include "sqlgateway/tools/shell/hive_import.h"
 #include "sqlgateway/tools/shell/hive_session.h"
 #include "sqlgateway/tools/shell/interrupt.h"
 #include "sqlgateway/tools/shell/line_editor.h"
@@ -43,6 +44,12 @@ int RunHiveShell(std::vector<std::string> arguments) {
   HiveFlags flags;
   if (const auto code = ParseHiveFlags(std::move(arguments), &flags))
     return *code == cli::kExitOk ? cli::kExitOk : kHiveCannotStart;
+  if (!flags.metastore.empty()) {
+    const Status printed = PrintHiveImport(flags);
+    if (printed.ok()) return cli::kExitOk;
+    cli::Fail(kHiveProgram, printed);
+    return kHiveFailed;
+  }
   Target& target = flags.connection.target;
   if (std::ifstream file(flags.password_file); !flags.password_file.empty() && !std::getline(file, target.password))
     return cli::Fail(kHiveProgram, NotFound("cannot read a password from " + flags.password_file)), kHiveCannotStart;

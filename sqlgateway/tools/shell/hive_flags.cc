@@ -12,7 +12,8 @@ constexpr char kHiveExamples[] =
     "  tusk hive -e 'SHOW TABLES'\n"
     "  tusk hive --hivevar day=2026-05-01 -f daily.hql\n"
     "  tusk hive --beeline -u jdbc:hive2:///shop --outputformat=csv2 -e 'SELECT * FROM sales' >sales.csv\n"
-    "Exit codes: 0 done, 1 it cannot start, 2 no connection, or a statement failed.\n";
+    "  tusk hive --import thrift://old:9083 --map hdfs://old:8020=/ >tables.hql\n"
+    "Exit codes: 0 done, 1 it cannot start, 2 no connection, a statement failed, or an import is incomplete.\n";
 
 // Removes the first `mark` and all that follows it from the text, and returns the parts between semicolons that followed.
 std::vector<std::string> CutUrlList(char mark, std::string* text) {
@@ -41,6 +42,19 @@ void AddScriptFlags(CLI::App& app, HiveFlags* flags) {
   app.add_flag("--force", flags->force, "Goes on after a statement has failed");
   app.add_flag("-S,--silent", flags->silent, "Prints only results, warnings and errors");
   app.add_flag("-v,--verbose", flags->verbose, "Prints each statement before it runs");
+}
+
+void AddImportFlags(CLI::App& app, HiveFlags* flags) {
+  CLI::Option* const source = app.add_option(
+      "--import", flags->metastore, "Prints a script that registers the tables of a Hive metastore, or of its --database");
+  source->type_name("thrift://HOST:PORT")->excludes("-e", "-f", "-i");
+  app.add_option("--map", flags->location_map, "Replaces the beginning of the imported locations")
+      ->allow_extra_args(false)
+      ->type_name("OLD=NEW")
+      ->needs(source);
+  app.add_option("--principal", flags->metastore_principal, "That metastore's Kerberos principal, which may have _HOST")
+      ->type_name("NAME")
+      ->needs(source);
 }
 
 void AddDisplayFlags(CLI::App& app, HiveDisplay* display) {
@@ -111,6 +125,7 @@ std::optional<int> ParseHiveFlags(std::vector<std::string> arguments, HiveFlags*
   app.footer(kHiveExamples);
   std::string url;
   AddScriptFlags(app, flags);
+  if (!flags->is_beeline) AddImportFlags(app, flags);
   AddDisplayFlags(app, &flags->display);
   AddConnectionFlags(app, flags, &url);
   const std::string with_one_dash[] = {"hivevar", "hiveconf", "define", "database", "silent", "verbose", "help"};

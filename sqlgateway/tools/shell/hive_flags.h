@@ -27,6 +27,9 @@ struct HiveFlags {
   // Each is NAME=VALUE.
   std::vector<std::string> variables{}, settings{};
   HiveDisplay display{};
+  // These are for --import.
+  std::string metastore{}, metastore_principal{};
+  std::vector<std::string> location_map{};
 };
 
 // Returns the exit code if the program should end, as ParseSqlFlags does.

@@ -54,7 +54,11 @@ enum Type : char {
   kInvalidated = 11,
   kAskViews = 12,
   kAskSubscriptions = 13,
-  kAskLocks = 14
+  kAskLocks = 14,
+  // The gateway sends a Thrift message. The worker answers with one, or with an error as EncodeSqlError writes it.
+  kMetastoreCall = 15,
+  kMetastoreReply = 16,
+  kMetastoreError = 17
 };
 
 // Each of these has a worker of its own, beyond sql.workers.

@@ -118,25 +118,15 @@ Status AlterExternalTable(Work& work, FileChanges& files, HiveTable table, const
   if (const auto is_external = HiveFlagOf(alter.properties, "EXTERNAL"))
     table.properties[hive::kPurgeProperty] = *is_external ? "false" : "true";
   for (const auto& [name, value] : alter.properties) table.properties[name] = value;
-  TUSK_ASSIGN(catalog::Definition definition, HiveDefinitionOf(table, table.location()));
-  if (alter.kind == HiveAlter::kSetLocation) {
-    TUSK_ASSIGN(const std::string location, HiveDirectoryOf(work, alter.subject));
-    TUSK_TRY(MoveExternalTable(work, table, location, &definition));
-  }
-  TUSK_TRY(files.Redefine(table.relation, definition));
-  return work.engine.Describe(FormatSql("SELECT * FROM {}", SqlName(table.relation.schema, table.relation.name))).status();
+  TUSK_ASSIGN(const std::string location,
+              alter.kind == HiveAlter::kSetLocation ? HiveDirectoryOf(work, alter.subject) : table.location());
+  return RedefineExternalTable(work, files, table, location);
 }
 
 // Returns the partitions that one statement may change.
 Result<ExternalPartitions> ListForChange(Work& work, const HiveTable& table, const std::vector<hive::PartitionSpec>& specs) {
   TUSK_ASSIGN(const PartitionFilter filter, PartitionFilter::Of(table, specs.size() == 1 ? specs[0] : hive::PartitionSpec()));
   return ExternalPartitions::List(work, table, filter);
-}
-
-Result<PartitionKey> WholeKeyOf(const HiveTable& table, const hive::PartitionSpec& spec) {
-  TUSK_ASSIGN(const PartitionFilter filter, PartitionFilter::Of(table, spec));
-  if (auto key = filter.Key()) return std::move(*key);
-  return Refuse(sqlstate::kSyntaxError, "PARTITION needs a value for every partition column of \"" + table.relation.name + "\"");
 }
 
 Status RenameDeltaPartition(Work& work, const HiveTable& table, const PartitionKey& from, const PartitionKey& to) {
@@ -162,6 +152,20 @@ Result<bool> HasPartition(Work& work, const HiveTable& table, const hive::Partit
 }
 
 }  // namespace
+
+Result<PartitionKey> WholeKeyOf(const HiveTable& table, const hive::PartitionSpec& spec) {
+  TUSK_ASSIGN(const PartitionFilter filter, PartitionFilter::Of(table, spec));
+  if (auto key = filter.Key()) return std::move(*key);
+  return Refuse(sqlstate::kSyntaxError, "PARTITION needs a value for every partition column of \"" + table.relation.name + "\"");
+}
+
+Status RedefineExternalTable(Work& work, FileChanges& files, const HiveTable& table, const std::string& location) {
+  TUSK_ASSIGN(catalog::Definition definition, HiveDefinitionOf(table, table.location()));
+  TUSK_TRY(MoveExternalTable(work, table, location, &definition));
+  TUSK_TRY(files.Redefine(table.relation, definition));
+  if (hive::IsOnlyForSpark(table.properties)) return OkStatus();
+  return work.engine.Describe(FormatSql("SELECT * FROM {}", SqlName(table.relation.schema, table.relation.name))).status();
+}
 
 Result<Outcome> RunHive(Work& work, FileChanges& files, const hive::RenamePartition& rename) {
   TUSK_ASSIGN(const HiveTable table, OpenHiveTarget(work, rename.table));

@@ -7,6 +7,7 @@
 #include "dfs/protocol/path.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
 #include "sqlgateway/server/worker/authorize.h"
+#include "sqlgateway/server/worker/hive/database_attributes.h"
 #include "sqlgateway/server/worker/hive/statements.h"
 #include "sqlgateway/server/worker/nested_tables.h"
 #include "sqlgateway/server/worker/operations/operations.h"
@@ -15,11 +16,6 @@
 
 namespace tusk::sql::worker {
 namespace {
-
-void DefineHiveRelation(Work& work, const dialect::Name& name, const catalog::Definition& definition, bool replace) {
-  work.transaction.Add(
-      {warehouse::NameChange::Kind::kDefine, name.schema, name.name, "", "", catalog::ToJson(definition), replace});
-}
 
 Status CheckIsReadable(Work& work, const dialect::Name& name) {
   return work.engine.Describe(FormatSql("SELECT * FROM {}", SqlName(name.schema, name.name))).status();
@@ -60,8 +56,8 @@ Status CreateExternalTable(Work& work, const hive::CreateTable& create, const Hi
   const dialect::Name name = table.name();
   std::string written = create.location;
   if (written.empty()) {
-    written = *hive::SettingValue(HiveSettingsOf(work.state), "hive.metastore.warehouse.dir") + "/" +
-              (name.schema == catalog::kPublic ? "" : name.schema + ".db/") + name.name;
+    TUSK_ASSIGN(const std::string database, PrepareDatabaseLocation(work, name.schema));
+    written = database + "/" + name.name;
   }
   TUSK_ASSIGN(const std::string location, HiveDirectoryOf(work, written));
   TUSK_ASSIGN(const catalog::Definition definition, HiveDefinitionOf(table, location));
@@ -80,7 +76,7 @@ Status CreateExternalTable(Work& work, const hive::CreateTable& create, const Hi
                     "Choose a new or empty directory.");
   }
   DefineHiveRelation(work, name, definition, false);
-  TUSK_TRY(CheckIsReadable(work, name));
+  if (!hive::IsOnlyForSpark(table.properties)) TUSK_TRY(CheckIsReadable(work, name));
   return RestrictNewRelation(work, name.schema, name.name, catalog::ObjectType::kDefinition);
 }
 
@@ -103,7 +99,21 @@ Result<hive::Translation> TranslateViewQuery(Work& work, const dialect::Name& na
   return Refuse("42P17", "the view \"" + name.name + "\" would read itself");
 }
 
-// Returns a table, other than `table`, that has files in the directory of `table` or reads them.
+Status PurgeExternalTable(Work& work, FileChanges& files, const HiveTable& table) {
+  TUSK_ASSIGN(const bool exists,
+              work.catalog.files().Exists(table.location() + (table.relation.is_table() ? "/_delta_log" : "")));
+  if (!exists) return OkStatus();
+  const auto other = OtherUserOfLocation(work, table);
+  const Status allowed = CheckMayEmpty(work, table.location(), table.relation.is_table());
+  if (IsReadFailure(allowed)) return allowed;
+  if (allowed.ok() && !other) return files.Remove(std::string(dfs::PathParent(table.location())), table.location());
+  work.Notice("the files in " + table.location() + " stay: " +
+              (other ? "the table " + other->schema + "." + other->name + " uses them too" : FromStatus(allowed).message));
+  return OkStatus();
+}
+
+}  // namespace
+
 std::optional<catalog::Relation> OtherUserOfLocation(Work& work, const HiveTable& table) {
   const std::string own = ResolveSymlinks(work, table.location()) + "/";
   const auto path_overlaps = [&](const std::string& location) {
@@ -123,20 +133,6 @@ std::optional<catalog::Relation> OtherUserOfLocation(Work& work, const HiveTable
   }
   return std::nullopt;
 }
-
-Status PurgeExternalTable(Work& work, FileChanges& files, const HiveTable& table) {
-  TUSK_ASSIGN(const bool exists, work.catalog.files().Exists(table.location()));
-  if (!exists) return OkStatus();
-  const auto other = OtherUserOfLocation(work, table);
-  const Status allowed = CheckMayEmpty(work, table.location());
-  if (IsReadFailure(allowed)) return allowed;
-  if (allowed.ok() && !other) return files.Remove(std::string(dfs::PathParent(table.location())), table.location());
-  work.Notice("the files in " + table.location() + " stay: " +
-              (other ? "the table " + other->schema + "." + other->name + " uses them too" : FromStatus(allowed).message));
-  return OkStatus();
-}
-
-}  // namespace
 
 std::optional<bool> HiveFlagOf(const hive::Properties& properties, const std::string& name) {
   const auto found = properties.find(name);
@@ -265,6 +261,8 @@ Result<Outcome> RunHive(Work& work, FileChanges& files, const hive::Drop& drop) 
   std::optional<HiveTable> table;
   if (found && found->definition && files::IsHiveTable(found->definition->options)) {
     TUSK_ASSIGN(table, OpenHiveTable(work, drop.name));
+  } else if (found && found->Is(catalog::Definition::Kind::kTable)) {
+    table = HiveTable{.relation = *found, .properties = HivePropertiesOf(*found->definition)};
   }
   TUSK_ASSIGN(Outcome outcome, Run(work, dialect::Drop{is_view ? Kind::kView : Kind::kTable, {name}, true}));
   if (table && HiveFlagOf(table->properties, hive::kPurgeProperty) == true) TUSK_TRY(PurgeExternalTable(work, files, *table));

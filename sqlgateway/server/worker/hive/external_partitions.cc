@@ -165,11 +165,15 @@ void ExternalPartitions::Repair() {
 Status ExternalPartitions::Save(FileChanges* changes) const {
   if (moved_ == moved_before_) return OkStatus();
   TUSK_TRY(RequireOwner(*work_, table_->relation));
+  return changes->Redefine(table_->relation, ChangedDefinition());
+}
+
+catalog::Definition ExternalPartitions::ChangedDefinition() const {
   catalog::Definition definition = *table_->relation.definition;
   std::erase_if(definition.options, [](const auto& option) { return option.first.starts_with(files::kHivePartitionPrefix); });
   for (const auto& [directory, location] : moved_)
     definition.options.emplace_back(std::string(files::kHivePartitionPrefix) + directory, location);
-  return changes->Redefine(table_->relation, definition);
+  return definition;
 }
 
 }  // namespace tusk::sql::worker

@@ -147,10 +147,7 @@ Status FileChanges::Redefine(const catalog::Relation& relation, const catalog::D
   change.definition = catalog::ToJson(definition);
   change.replace = true;
   change.replaced_oid = relation.oid;
-  if (change.definition.size() > kMaxHiveDefinitionBytes) {
-    return Refuse("54000", "the table \"" + relation.name + "\" has too many partitions that are dropped or stored elsewhere",
-                  "Move their directories into the table's location, or delete them, and run MSCK REPAIR TABLE.");
-  }
+  TUSK_TRY(CheckSizeOfDefinition(relation.name, change.definition));
   work_.transaction.Add(std::move(change));
   dfs::FileSystem& files = work_.catalog.files();
   const std::string schema = work_.catalog.FolderOf(relation.schema), prefix = ".transaction-revision-";
@@ -185,6 +182,12 @@ Status FileChanges::Commit() {
   return OkStatus();
 }
 
+Status CheckSizeOfDefinition(const std::string& table, const std::string& json) {
+  if (json.size() <= kMaxHiveDefinitionBytes) return OkStatus();
+  return Refuse("54000", "the table \"" + table + "\" has too many partitions that are dropped or stored elsewhere",
+                "Move their directories into the table's location, or delete them, and run MSCK REPAIR TABLE.");
+}
+
 Status CheckOutsideOfTables(Work& work, const std::string& path) {
   dfs::FileSystem& files = work.catalog.files();
   const std::string resolved = ResolveSymlinks(work, path);
@@ -201,11 +204,11 @@ Status CheckOutsideOfTables(Work& work, const std::string& path) {
   return OkStatus();
 }
 
-Status CheckMayEmpty(Work& work, const std::string& directory) {
-  TUSK_TRY(CheckOutsideOfTables(work, directory));
+Status CheckMayEmpty(Work& work, const std::string& directory, bool is_delta_table) {
   const std::string resolved = ResolveSymlinks(work, directory);
+  TUSK_TRY(CheckOutsideOfTables(work, is_delta_table ? std::string(dfs::PathParent(resolved)) : directory));
   if (resolved != "/" && resolved != "/tmp" && dfs::PathParent(resolved) != "/user" &&
-      !ResolveSymlinks(work, work.catalog.warehouse()).starts_with(resolved + "/"))
+      !(ResolveSymlinks(work, work.catalog.warehouse()) + "/").starts_with(resolved + "/"))
     return OkStatus();
   return Refuse(sqlstate::kInvalidParameter, "Tusk does not delete all files of " + directory,
                 "Use a subdirectory for the table or the result.");

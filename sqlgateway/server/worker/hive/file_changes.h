@@ -58,9 +58,10 @@ class FileChanges {
   size_t names_ = 0;
 };
 
+Status CheckSizeOfDefinition(const std::string& table, const std::string& json);
 // Refuses a path in the warehouse or in a Delta table, whose files only their own statements may change.
 Status CheckOutsideOfTables(Work& work, const std::string& path);
 // Also refuses a directory that is too important to lose its files by a slip: a home directory, or one above the warehouse.
-Status CheckMayEmpty(Work& work, const std::string& directory);
+Status CheckMayEmpty(Work& work, const std::string& directory, bool is_delta_table = false);
 
 }  // namespace tusk::sql::worker

@@ -83,12 +83,30 @@ Status DescribeHiveDefinition(Work& work, HiveTable* table) {
   for (const auto& [name, value] : definition.options) {
     if (name == "partition_columns") MovePartitionColumnsLast(files::ParseNameList(value), table);
   }
-  table->properties = EntriesWithPrefix(definition.options, kHivePropertyPrefix);
-  if (!definition.comment.empty()) table->properties["comment"] = definition.comment;
+  table->properties = HivePropertiesOf(definition);
   return OkStatus();
 }
 
 }  // namespace
+
+hive::Properties HivePropertiesOf(const catalog::Definition& definition) {
+  hive::Properties properties = EntriesWithPrefix(definition.options, kHivePropertyPrefix);
+  if (!definition.comment.empty()) properties["comment"] = definition.comment;
+  return properties;
+}
+
+void SetHiveProperties(const hive::Properties& properties, catalog::Definition* definition) {
+  std::erase_if(definition->options, [](const auto& option) { return option.first.starts_with(kHivePropertyPrefix); });
+  definition->comment = hive::PropertyOr(properties, "comment", "");
+  for (const auto& [name, value] : properties) {
+    if (name != "comment") definition->options.emplace_back(std::string(kHivePropertyPrefix) + name, value);
+  }
+}
+
+void DefineHiveRelation(Work& work, const dialect::Name& name, const catalog::Definition& definition, bool replace) {
+  work.transaction.Add(
+      {warehouse::NameChange::Kind::kDefine, name.schema, name.name, "", "", catalog::ToJson(definition), replace});
+}
 
 Result<HiveTable> OpenHiveTable(Work& work, const hive::TableName& name) {
   HiveTable table;
@@ -117,7 +135,10 @@ Result<HiveTable> OpenHiveTarget(Work& work, const hive::TableName& name) {
 }
 
 Result<catalog::Definition> HiveDefinitionOf(const HiveTable& table, const std::string& location) {
-  TUSK_ASSIGN(hive::FileFormat format, hive::FileFormatOf(table.properties));
+  Result<hive::FileFormat> readable = hive::FileFormatOf(table.properties);
+  if (hive::IsOnlyForSpark(table.properties))
+    readable = hive::FileFormat{"csv", {{files::kUnreadableOption, ToPlainStatus(readable.status()).message()}}};
+  TUSK_ASSIGN(hive::FileFormat format, std::move(readable));
   for (const hive::Column& column : table.columns) TUSK_TRY(hive::CheckColumnType(format, column.type));
   catalog::Definition definition{.kind = catalog::Definition::Kind::kFiles,
                                  .location = location,
@@ -139,16 +160,10 @@ Result<catalog::Definition> HiveDefinitionOf(const HiveTable& table, const std::
     if (std::ranges::count(table.columns, column.name, &hive::Column::name) > 1)
       return Refuse(sqlstate::kDuplicateColumn, "column \"" + column.name + "\" specified more than once");
     definition.columns.push_back({column.name, hive::EngineName(column.type), column.comment});
-    if (column.type.Is(hive::kVarchar) || column.type.Is(hive::kChar))
-      definition.options.emplace_back(std::string(kHiveTypePrefix) + column.name, hive::HiveName(column.type));
+    if (std::string name = hive::HiveName(column.type); name.find("char(") != std::string::npos && hive::ParseTypeName(name).ok())
+      definition.options.emplace_back(std::string(kHiveTypePrefix) + column.name, std::move(name));
   }
-  for (const auto& [name, value] : table.properties) {
-    if (name == "comment") {
-      definition.comment = value;
-    } else {
-      definition.options.emplace_back(std::string(kHivePropertyPrefix) + name, value);
-    }
-  }
+  SetHiveProperties(table.properties, &definition);
   if (table.relation.definition) {
     std::ranges::copy_if(table.relation.definition->options, std::back_inserter(definition.options),
                          [](const auto& option) { return option.first.starts_with(files::kHivePartitionPrefix); });

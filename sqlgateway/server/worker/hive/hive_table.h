@@ -40,6 +40,9 @@ inline constexpr std::string_view kHivePropertyPrefix = "hive.property.";
 // A view that was created in Hive's language has its statement in this option.
 inline constexpr char kHiveViewOption[] = "hive.statement";
 
+hive::Properties HivePropertiesOf(const catalog::Definition& definition);
+void SetHiveProperties(const hive::Properties& properties, catalog::Definition* definition);
+void DefineHiveRelation(Work& work, const dialect::Name& name, const catalog::Definition& definition, bool replace);
 // Returns the definition of an external table. It has the options about partitions that `table.relation` has, if any.
 Result<catalog::Definition> HiveDefinitionOf(const HiveTable& table, const std::string& location);
 

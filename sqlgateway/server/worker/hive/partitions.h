@@ -82,6 +82,7 @@ class ExternalPartitions {
   void Repair();
   // Plans the change of the table's definition, if there is one.
   Status Save(FileChanges* changes) const;
+  catalog::Definition ChangedDefinition() const;
 
  private:
   ExternalPartitions(Work& work, const HiveTable& table) : work_(&work), table_(&table) {}

@@ -24,8 +24,20 @@ Status AnnotateDeltaTable(Work& work, const dialect::Name& name, const std::vect
                           const hive::Properties& properties);
 // Returns the value of a property that is true or false, or nothing if it is not set.
 std::optional<bool> HiveFlagOf(const hive::Properties& properties, const std::string& name);
+// Returns a table, other than `table`, that has files in the directory of `table` or reads them.
+std::optional<catalog::Relation> OtherUserOfLocation(Work& work, const HiveTable& table);
+
+// These are in register.cc.
+Result<Outcome> RunHive(Work& work, FileChanges& files, const hive::Register& registration);
+// Creates the view, or replaces the one that has its name.
+Status DefineRegisteredView(Work& work, FileChanges& files, const hive::CreateTable& view, bool replace);
+// Changes the owner of a definition, but not that of its files.
+Status GiveDefinitionTo(Work& work, const dialect::Name& name, const std::string& owner);
 
 // These are in alter.cc.
+// Stores the columns and properties of `table`. Its partitions stay where they are if `location` is a new one.
+Status RedefineExternalTable(Work& work, FileChanges& files, const HiveTable& table, const std::string& location);
+Result<PartitionKey> WholeKeyOf(const HiveTable& table, const hive::PartitionSpec& spec);
 Result<Outcome> RunHive(Work& work, FileChanges& files, const hive::AlterTable& alter);
 Result<Outcome> RunHive(Work& work, FileChanges& files, const hive::AddPartitions& add);
 Result<Outcome> RunHive(Work& work, FileChanges& files, const hive::DropPartitions& drop);

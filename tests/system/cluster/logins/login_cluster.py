@@ -28,7 +28,7 @@ class LoginTest(unittest.TestCase):
         cls.doctor_before_keys = cls.cluster.run("tusk", "doctor").stdout
         # The daemons have started without these keys, and are not restarted.
         hosts = {url.split("/")[2].split(":")[0] for url in cls.urls.values()}
-        cls.realm.keytab("tusk", *(f"{service}/{host}" for service in ("nn", "HTTP", "postgres") for host in hosts))
+        cls.realm.keytab("tusk", *(f"{service}/{host}" for service in ("nn", "HTTP", "postgres", "hive") for host in hosts))
         cls.authority = cls.cluster.directory / "security/authority.pem"
         for user in ("ann", "bob"):
             for words in (("-mkdir", "-p"), ("-chown", user), ("-chmod", "700")):

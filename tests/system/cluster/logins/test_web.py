@@ -60,6 +60,15 @@ class Tickets(LoginTest):
         self.assertEqual(self.curl(f"{url}&DoAs=ann", ticket="hue")[0], 403)
         self.assertEqual(self.curl(url.replace("LISTSTATUS", "GetDelegationToken"), ticket="ann")[0], 403)
 
+    def test_a_ticket_of_48_kb_is_accepted(self):
+        self.cluster.expect("cc", Path(__file__).with_name("large_ticket.c"), "-lkrb5", "-o", "large_ticket")
+        namenode = self.urls[self.cluster.leader("namenode")].split("/")[2].split(":")[0]
+        for service in f"HTTP/{namenode}", f"postgres/{self.cluster.sql_address()[0]}":
+            self.cluster.expect("./large_ticket", service, "47200", env=self.realm.ticket("member"))
+        self.assertEqual(self.web_user("--trace", "sent", ticket="member"), "member")
+        self.assertRegex((self.cluster.scratch / "sent").read_text(), r"Send header, (6\d{4}|16384) bytes")
+        self.assertEqual(self.sql_user("member", self.realm.ticket("member")), "member")
+
     def test_psql_logs_in(self):
         self.assertEqual(self.sql_user("ann", self.realm.ticket("ann")), "ann")
         self.assertIn("the ticket is that of bob", self.sql_user("ann", self.realm.ticket("bob")))

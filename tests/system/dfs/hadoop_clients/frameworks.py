@@ -5,7 +5,7 @@ from pathlib import Path
 
 import maven
 from apache_hadoop import client_libraries, free_address, write_site
-from local_cluster import ROOT
+from apache_spark import delta_libraries, spark_tools
 from shell import JavaShell
 from target import JAVA, expect
 from waiting import wait_until
@@ -14,9 +14,7 @@ HALTED = 42
 
 
 def check_spark(target):
-    tools = ROOT / "build/spark-tools"
-    subprocess.run([ROOT / "tests/harness/python_tools", tools, "pyspark==4.0.1"], check=True)
-    delta = maven.libraries("delta", "io.delta:delta-spark_2.13:4.0.1:", "io.delta:delta-storage:4.0.1:")
+    tools, delta = spark_tools(), delta_libraries()
     table = []
     if cluster := target.cluster:
         cluster.csv_rows("CREATE TABLE orders AS SELECT i::bigint AS id, 'tusk' AS writer FROM generate_series(1, 1000) AS s(i)")

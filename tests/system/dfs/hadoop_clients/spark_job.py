@@ -1,17 +1,12 @@
 """An ordinary Spark program. usage: spark_job.py hdfs://HOST:PORT DELTA_CLASS_PATH [TABLE_OF_TUSK]"""
 import sys
 
+from apache_spark import DELTA, SMALL
 from pyspark.sql import SparkSession
 from target import expect
 
 url, delta, *tables = sys.argv[1:]
-spark = SparkSession.builder.master("local[2]").config(map={
-    "spark.driver.extraClassPath": delta, "spark.sql.extensions": "io.delta.sql.DeltaSparkSessionExtension",
-    "spark.sql.catalog.spark_catalog": "org.apache.spark.sql.delta.catalog.DeltaCatalog",
-    "spark.driver.host": "127.0.0.1", "spark.driver.bindAddress": "127.0.0.1", "spark.ui.enabled": "false", "spark.ui.showConsoleProgress": "false",
-    # These make Spark faster on small tables.
-    "spark.sql.shuffle.partitions": "1", "spark.databricks.delta.snapshotPartitions": "1", "spark.sql.codegen.wholeStage": "false",
-    "spark.driver.extraJavaOptions": "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"}).getOrCreate()
+spark = SparkSession.builder.master("local[2]").config(map=DELTA | SMALL | {"spark.driver.extraClassPath": delta}).getOrCreate()
 
 
 def totals(frame):

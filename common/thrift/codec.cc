@@ -1,4 +1,4 @@
-#include "tablets/hbase/thrift_codec.h"
+#include "common/thrift/codec.h"
 
 #include <thrift/protocol/TBinaryProtocol.h>
 #include <thrift/protocol/TCompactProtocol.h>
@@ -10,21 +10,21 @@
 
 #include "common/base/byte_codec.h"
 
-namespace tusk::tablets::hbase {
+namespace tusk::thrift {
 namespace {
 
-namespace thrift = apache::thrift;
-using thrift::protocol::TProtocol;
-using thrift::protocol::TType;
-using thrift::transport::TTransport;
+using apache::thrift::protocol::TProtocol;
+using apache::thrift::protocol::TType;
+using apache::thrift::transport::TTransport;
 
 constexpr size_t kFrameHeaderBytes = 4;
 
 std::unique_ptr<TProtocol> NewProtocol(bool is_compact, std::shared_ptr<TTransport> transport) {
   // With more elements, the library's own check of a container's size would overflow.
-  constexpr int32_t kMaxElements = 64 << 20, kMaxBytes = kMaxRequestBytes;
-  if (is_compact) return std::make_unique<thrift::protocol::TCompactProtocol>(std::move(transport), kMaxBytes, kMaxElements);
-  return std::make_unique<thrift::protocol::TBinaryProtocol>(std::move(transport), kMaxBytes, kMaxElements, false, true);
+  constexpr int32_t kMaxElements = 64 << 20, kMaxBytes = kMaxMessageBytes;
+  if (is_compact)
+    return std::make_unique<apache::thrift::protocol::TCompactProtocol>(std::move(transport), kMaxBytes, kMaxElements);
+  return std::make_unique<apache::thrift::protocol::TBinaryProtocol>(std::move(transport), kMaxBytes, kMaxElements, false, true);
 }
 
 // The library reports bad input with exceptions, and so does this class.
@@ -36,7 +36,7 @@ class ValueReader {
 
   ThriftValue Read(TType type, int depth) {
     constexpr int kMaxDepth = 16;
-    if (depth > kMaxDepth) throw thrift::TException("its values are nested too deeply");
+    if (depth > kMaxDepth) throw apache::thrift::TException("its values are nested too deeply");
     ++values_;
     ThriftValue value{.type = static_cast<ThriftType>(type)};
     switch (value.type) {
@@ -51,7 +51,7 @@ class ValueReader {
       case ThriftType::kMap:
       case ThriftType::kSet:
       case ThriftType::kList: ReadElements(depth, &value); break;
-      default: throw thrift::TException("a value has an unknown type");
+      default: throw apache::thrift::TException("a value has an unknown type");
     }
     return value;
   }
@@ -103,6 +103,9 @@ class ValueReader {
 };
 
 void WriteValue(const ThriftValue& value, TProtocol& out) {
+  if (value.type == ThriftType::kStruct && !value.bytes.empty())
+    return out.getTransport()->write(reinterpret_cast<const uint8_t*>(value.bytes.data()),
+                                     static_cast<uint32_t>(value.bytes.size()));
   const auto count = static_cast<uint32_t>(value.parts.size());
   const auto element_type = static_cast<TType>(value.element_type);
   switch (value.type) {
@@ -139,7 +142,7 @@ struct StringOutput final : TTransport {
 class ThriftReader::Input final : public TTransport {
  public:
   explicit Input(ReadSome read_some)
-      : TTransport(std::make_shared<thrift::TConfiguration>(INT32_MAX)), read_some_(std::move(read_some)) {}
+      : TTransport(std::make_shared<apache::thrift::TConfiguration>(INT32_MAX)), read_some_(std::move(read_some)) {}
 
   // The library borrows a string without a spare buffer. With one, it asks for the longest that a number can be, and those bytes
   // may never come.
@@ -170,7 +173,8 @@ class ThriftReader::Input final : public TTransport {
     if (is_mark(first)) return {.is_compact = first == kCompactMark};
     // The first version of the binary protocol has no mark, and begins with the length of the method's name.
     if (!is_mark(fifth) && fifth != 0) {
-      if (length > kMaxMethodBytes) throw thrift::TException("it has neither protocol's mark; HTTP, SASL and TLS are not served");
+      if (length > kMaxMethodBytes)
+        throw apache::thrift::TException("it has neither protocol's mark; HTTP, SASL and TLS are not served");
       return {};
     }
     consume_virt(kFrameHeaderBytes);
@@ -179,7 +183,7 @@ class ThriftReader::Input final : public TTransport {
   }
 
   void EndMessage(const MessageHeader& header) {
-    if (header.is_framed && left_in_frame_ != 0) throw thrift::TException("its frame is longer than it is");
+    if (header.is_framed && left_in_frame_ != 0) throw apache::thrift::TException("its frame is longer than it is");
     if (buffer_.size() <= 2 * size_t{kChunkBytes}) return;
     buffer_.resize(end_);
     buffer_.erase(0, begin_).shrink_to_fit();
@@ -193,14 +197,14 @@ class ThriftReader::Input final : public TTransport {
   static constexpr uint32_t kChunkBytes = 32 << 10;
 
   std::string_view Peek(size_t size) {
-    if (size > left_in_frame_) throw thrift::TException("it is longer than its frame");
+    if (size > left_in_frame_) throw apache::thrift::TException("it is longer than its frame");
     while (end_ - begin_ < size) {
       if (begin_ > 0) std::memmove(buffer_.data(), buffer_.data() + begin_, end_ - begin_);
       end_ -= std::exchange(begin_, 0);
       buffer_.resize(std::max(buffer_.size(), end_ + kChunkBytes));
       const Result<size_t> read = read_some_(std::as_writable_bytes(std::span(buffer_).subspan(end_)));
       failure_ = read.ok() && *read == 0 ? Unavailable("connection closed by peer") : read.status();
-      if (!failure_.ok()) throw thrift::TException();
+      if (!failure_.ok()) throw apache::thrift::TException();
       end_ += *read;
     }
     return std::string_view(buffer_).substr(begin_, size);
@@ -222,11 +226,11 @@ Result<ThriftMessage> ThriftReader::Read() {
   try {
     MessageHeader header = input_->BeginMessage();
     const std::unique_ptr<TProtocol> in = NewProtocol(header.is_compact, input_);
-    thrift::protocol::TMessageType kind = thrift::protocol::T_CALL;
+    apache::thrift::protocol::TMessageType kind = apache::thrift::protocol::T_CALL;
     in->readMessageBegin(header.method, kind, header.sequence);
     header.kind = static_cast<MessageKind>(kind);
-    if (header.kind < MessageKind::kCall || header.kind > MessageKind::kException) {
-      throw thrift::TException("it is no call, reply or exception");
+    if (header.kind < MessageKind::kCall || header.kind > MessageKind::kOneWay) {
+      throw apache::thrift::TException("it is no call, reply or exception");
     }
     ValueReader values(*in, limits_);
     ThriftValue body = values.Read(TType::T_STRUCT, 0);
@@ -235,7 +239,7 @@ Result<ThriftMessage> ThriftReader::Read() {
     return ThriftMessage{std::move(header),
                          InvalidArgument("the call has more than " + std::to_string(limits_.bytes) + " bytes or " +
                                          std::to_string(limits_.values) + " values; send smaller batches")};
-  } catch (const thrift::TException& error) {
+  } catch (const apache::thrift::TException& error) {
     if (!input_->failure().ok()) return input_->failure();
     return InvalidArgument(std::string("cannot read a Thrift message: ") + error.what());
   }
@@ -245,7 +249,7 @@ std::string EncodeMessage(const MessageHeader& header, const ThriftValue& body) 
   const auto output = std::make_shared<StringOutput>();
   output->bytes.resize(header.is_framed ? kFrameHeaderBytes : 0);
   const std::unique_ptr<TProtocol> out = NewProtocol(header.is_compact, output);
-  out->writeMessageBegin(header.method, static_cast<thrift::protocol::TMessageType>(header.kind), header.sequence);
+  out->writeMessageBegin(header.method, static_cast<apache::thrift::protocol::TMessageType>(header.kind), header.sequence);
   WriteValue(body, *out);
   if (header.is_framed) {
     std::string length;
@@ -255,4 +259,19 @@ std::string EncodeMessage(const MessageHeader& header, const ThriftValue& body) 
   return std::move(output->bytes);
 }
 
-}  // namespace tusk::tablets::hbase
+ThriftValue Preencoded(const ThriftValue& fields) {
+  const auto output = std::make_shared<StringOutput>();
+  WriteValue(fields, *NewProtocol(false, output));
+  return {.type = ThriftType::kStruct, .bytes = output->bytes};
+}
+
+Result<ThriftMessage> DecodeMessage(std::string_view bytes, MessageLimits limits) {
+  const auto read_some = [&bytes](std::span<std::byte> out) -> Result<size_t> {
+    const size_t size = bytes.copy(reinterpret_cast<char*>(out.data()), out.size());
+    bytes.remove_prefix(size);
+    return size;
+  };
+  return ThriftReader(read_some, limits).Read();
+}
+
+}  // namespace tusk::thrift
