@@ -103,13 +103,13 @@ Result<std::string> ImportStatement(const Database& database, const LocationMap&
   return RegisterText(RegistrationOf(database), map);
 }
 
-Result<std::string> ImportStatement(const Table& table, const LocationMap& map) {
+Result<std::string> ImportStatement(const Table& table, const LocationMap& map, bool keeps_managed) {
   TUSK_ASSIGN(hive::Register registration, RegistrationOf(table));
   hive::Properties& properties = registration.object.properties;
   const std::string provider = hive::ProviderOf(properties);
   if (!provider.empty() && ListsPartitions(table) && hive::PropertyOr(properties, "spark.sql.partitionProvider", "") != "catalog")
     return InvalidArgument("the metastore does not list the table's partitions; run MSCK REPAIR TABLE in Spark");
-  properties.erase(hive::kPurgeProperty);
+  if (!keeps_managed) properties.erase(hive::kPurgeProperty);
   // Trino repeats the location of a Delta table here.
   if (provider == "delta") properties.erase("location");
   return RegisterText(std::move(registration), map);

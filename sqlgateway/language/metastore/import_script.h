@@ -23,9 +23,9 @@ class LocationMap {
   std::vector<std::pair<std::string, std::string>> rules_;
 };
 
-// These return a statement without its semicolon. Every table becomes external.
+// These return a statement without its semicolon. Without `keeps_managed`, no table owns its files.
 Result<std::string> ImportStatement(const Database& database, const LocationMap& map);
-Result<std::string> ImportStatement(const Table& table, const LocationMap& map);
+Result<std::string> ImportStatement(const Table& table, const LocationMap& map, bool keeps_managed = false);
 // Whether the table's statement must be followed by a clause for each of its partitions.
 bool ListsPartitions(const Table& table);
 Result<std::string> ImportClause(const Table& table, const Partition& partition, const LocationMap& map);

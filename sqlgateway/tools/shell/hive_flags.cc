@@ -52,6 +52,9 @@ void AddImportFlags(CLI::App& app, HiveFlags* flags) {
       ->allow_extra_args(false)
       ->type_name("OLD=NEW")
       ->needs(source);
+  app.add_flag("--keep-managed", flags->keeps_managed,
+               "Lets imported managed tables own their files, which DROP TABLE then deletes")
+      ->needs(source);
   app.add_option("--principal", flags->metastore_principal, "That metastore's Kerberos principal, which may have _HOST")
       ->type_name("NAME")
       ->needs(source);

@@ -30,6 +30,7 @@ struct HiveFlags {
   // These are for --import.
   std::string metastore{}, metastore_principal{};
   std::vector<std::string> location_map{};
+  bool keeps_managed = false;
 };
 
 // Returns the exit code if the program should end, as ParseSqlFlags does.

@@ -14,8 +14,8 @@ namespace {
 class HiveImport {
  public:
   using Names = std::vector<std::string>;
-  HiveImport(MetastoreClient& source, const metastore::LocationMap& map, bool is_silent)
-      : source_(source), map_(map), is_silent_(is_silent) {}
+  HiveImport(MetastoreClient& source, const metastore::LocationMap& map, const HiveFlags& flags)
+      : source_(source), map_(map), flags_(flags) {}
 
   Status AddDatabases(const Names& databases) {
     for (const std::string& database : databases) TUSK_TRY(SkipIfRefused("the database " + database, AddDatabase(database)));
@@ -64,7 +64,7 @@ class HiveImport {
     TUSK_ASSIGN(const Names tables, source_.Get<Names>("get_all_tables", {metastore::ToThrift(name)}));
     const std::string prefix = name + ".";
     for (size_t i = 0; i < tables.size(); ++i) {
-      if (i % kTablesPerReport == 0 && !is_silent_)
+      if (i % kTablesPerReport == 0 && !flags_.silent)
         std::cerr << "reading " << name << ": " << tables.size() - i << " tables left\n";
       TUSK_TRY(SkipIfRefused("the table " + prefix + tables[i], AddTable(name, tables[i])));
     }
@@ -82,7 +82,7 @@ class HiveImport {
       views_.push_back(std::move(table));
       return OkStatus();
     }
-    Result<std::string> statement = metastore::ImportStatement(table, map_);
+    Result<std::string> statement = metastore::ImportStatement(table, map_, flags_.keeps_managed);
     if (statement.ok() && metastore::ListsPartitions(table)) TUSK_TRY(AppendPartitions(table, &*statement));
     return Print(statement);
   }
@@ -110,7 +110,7 @@ class HiveImport {
 
   MetastoreClient& source_;
   const metastore::LocationMap& map_;
-  const bool is_silent_;
+  const HiveFlags& flags_;
   std::vector<metastore::Table> views_;
   size_t printed_ = 0, skipped_ = 0;
 };
@@ -124,7 +124,7 @@ Status PrintHiveImport(const HiveFlags& flags) {
   const Result<HiveImport::Names> databases = (*source)->Get<HiveImport::Names>("get_all_databases", {});
   const std::string advice = flags.metastore_principal.empty() ? " (with Kerberos, give --principal)" : "";
   TUSK_TRY(databases.status().WithContext("cannot list the databases of " + flags.metastore + advice));
-  const Status printed = HiveImport(**source, map, flags.silent)
+  const Status printed = HiveImport(**source, map, flags)
                              .AddDatabases(flags.database.empty() ? *databases : std::vector{text::ToLower(flags.database)});
   return printed.code() == Code::kFailedPrecondition ? printed : printed.WithContext("the script is incomplete");
 }

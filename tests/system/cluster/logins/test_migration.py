@@ -3,7 +3,6 @@ import os
 import random
 import re
 import shlex
-from glob import glob
 from unittest import mock
 from xml.etree import ElementTree
 
@@ -29,10 +28,12 @@ SITE = {"hadoop.security.authentication": "kerberos", "hadoop.rpc.protection": "
         "dfs.encrypt.data.transfer.cipher.suites": "AES/CTR/NoPadding", "dfs.namenode.kerberos.principal": PRINCIPAL, "yarn.resourcemanager.principal": f"yarn@{REALM}",
         "hive.metastore.sasl.enabled": "true", "hive.metastore.kerberos.principal": f"hive/_HOST@{REALM}", "hive.metastore.warehouse.dir": "/data/warehouse"}
 PROXIES = {f"hadoop.proxyuser.{name}.{kind}": "*" for name in ("hive", "trino") for kind in ("hosts", "users")}
-TABLES = ("CREATE DATABASE shop", "CREATE TABLE shop.orders STORED AS ORC PARTITIONED BY (day) AS SELECT id, id % 3 AS day FROM range(1000)",
+TABLES = ("SET hive.exec.dynamic.partition.mode=nonstrict", "CREATE DATABASE shop",
+          "CREATE TABLE shop.orders STORED AS ORC PARTITIONED BY (day) AS SELECT id, id % 3 AS day FROM range(1000)",
           "CREATE TABLE shop.days USING delta AS SELECT id AS day, 'day ' || id AS name FROM range(3)", "DELETE FROM shop.days WHERE day = 0",
           "CREATE TABLE shop.words STORED AS TEXTFILE AS SELECT 'a b a' AS line")
 REPORT = "SELECT name, sum(id) AS total FROM {}shop.orders JOIN {}shop.days USING (day) GROUP BY name ORDER BY name"
+LENGTHS = "a b a\t5\n"
 TOTALS = [(f"day {day}", sum(range(day, 1000, 3))) for day in (1, 2)]
 
 
@@ -126,7 +127,10 @@ class Migration(LoginTest):
         hdfs, web = self.start_hdfs()
         old = {"fs.defaultFS": hdfs.url, "hive.metastore.uris": f"thrift://localhost:{port}"}
         old_site, new = self.write_site("old", old), self.addresses_of_tusk()
-        job = (glob(maven.libraries("hadoop-examples", "org.apache.hadoop:hadoop-mapreduce-examples:3.4.2:") + ".jar")[0], "wordmean", "/data/warehouse/shop.db/words")
+        classes = maven.compiled(server_libraries(), ROOT / "tests/system/mapreduce/java_jobs/Lengths.java").split(":")[0]
+        cluster.expect("jar", "cfe", "job.jar", "Lengths", "-C", classes, ".")
+        # With Kerberos, a shuffle needs Hadoop's native library, which Maven does not have.
+        job = ("job.jar", "-Dmapreduce.job.reduces=0", "/data/warehouse/shop.db/words")
 
         def shell(*words):
             return cluster.output(*hdfs.command("org.apache.hadoop.fs.FsShell", *words), env=self.realm.ticket("nn"))
@@ -138,8 +142,8 @@ class Migration(LoginTest):
                 spark(*TABLES)
                 shell("-chmod", "700", "/data/warehouse/shop.db")
                 self.check_results(spark, trino)
-            mean = cluster.output(*hdfs.command("org.apache.hadoop.util.RunJar", *job, "/data/warehouse/before"), env=self.realm.ticket("ann"))
-            self.assertIn("The mean is: 1.0", mean)
+            cluster.expect(*hdfs.command("org.apache.hadoop.util.RunJar", *job, "/data/warehouse/before"), env=self.realm.ticket("ann"))
+            self.assertEqual(shell("-cat", "/data/warehouse/before/part-*"), LENGTHS)
             self.follow_the_guide(hdfs, {"webhdfs://old:9870": web, "thrift://old:9083": old["hive.metastore.uris"], "hdfs://old:8020": hdfs.url})
         hdfs.close()
 
@@ -156,7 +160,8 @@ class Migration(LoginTest):
                     self.assertRaisesRegex(TrinoQueryError, "(?i)permission denied", trino, f"TABLE {catalog}.shop.{table}", "bob")
         jar = (BIN.parent / "lib/tusk/hadoop/bin/hadoop", "jar", *job)
         done = {user: cluster.run(*jar, f"/data/warehouse/{user}", user=user, env=self.realm.ticket(user) | {"HADOOP_CONF_DIR": str(site)}) for user in ("ann", "bob")}
-        self.assertEqual(done["ann"].stdout, mean, done["ann"].stderr)
+        self.assertEqual(done["ann"].returncode, 0, done["ann"].stderr)
+        self.assertEqual(cluster.tusk("dfs", "-cat", "/data/warehouse/ann/part-*"), LENGTHS)
         self.assertRegex(done["bob"].stderr, "(?i)permission denied")
 
 
