@@ -129,6 +129,14 @@ bool MatchesWildcards(std::string_view name, std::string_view pattern) {
   return pattern.find_first_not_of("*%", next) == pattern.npos;
 }
 
+// Spark gives a column's default to the rows of older files, too. It splits a long schema into parts.
+bool HasDefaultsOfSpark(const Properties& properties) {
+  const std::string part = "spark.sql.sources.schema.part.";
+  std::string schema = PropertyOr(properties, "spark.sql.sources.schema", "");
+  for (size_t i = 0; properties.contains(part + std::to_string(i)); ++i) schema += properties.at(part + std::to_string(i));
+  return schema.find(R"("EXISTS_DEFAULT":)") != std::string::npos || schema.find(R"("CURRENT_DEFAULT":)") != std::string::npos;
+}
+
 }  // namespace
 
 std::string PropertyOr(const Properties& properties, const std::string& name, std::string fallback) {
@@ -144,7 +152,7 @@ std::string ProviderOf(const Properties& properties) {
 
 bool IsOnlyForSpark(const Properties& properties) {
   return !ProviderOf(properties).empty() && ProviderOf(properties) != "delta" &&
-         PropertyOr(properties, kFormatProperty, "").ends_with("SequenceFileInputFormat");
+         (PropertyOr(properties, kFormatProperty, "").ends_with("SequenceFileInputFormat") || HasDefaultsOfSpark(properties));
 }
 
 std::string EngineOfView(const Properties& properties) {
@@ -170,6 +178,9 @@ Result<FileFormat> FileFormatOf(const Properties& properties) {
   TUSK_TRY(CheckProperties(properties));
   if (ProviderOf(properties) == "delta")
     return UnsupportedStorage("reading a Delta table as plain files", "Give it a name with REGISTER TABLE.");
+  if (IsOnlyForSpark(properties) && HasDefaultsOfSpark(properties))
+    return UnsupportedStorage("a table of Spark with a column's DEFAULT",
+                              "Use Spark, or let it copy the rows into a table without defaults.");
   if (IsOnlyForSpark(properties))
     return UnsupportedStorage("Spark's own description of a " + ProviderOf(properties) + " table",
                               "Use Spark, or read the files by their path.");

@@ -58,6 +58,11 @@ std::optional<PartitionKey> ExternalPartitions::KeyOfDirectory(std::string_view 
 
 Status ExternalPartitions::Fill(const PartitionKey& key, const std::vector<NewFile>& files, bool overwrite,
                                 FileChanges* changes) {
+  // Spark takes a file's bucket from its name, and skips the file when it looks for the rows of another bucket.
+  if (!files.empty() && table_->properties.contains("spark.sql.sources.schema.numBuckets"))
+    return Refuse(sqlstate::kNotSupported,
+                  "cannot add files to \"" + table_->relation.name + "\", which Spark has divided into buckets",
+                  "Insert the rows with Spark.");
   const std::string& root = table_->location();
   Partition& partition = partitions_[key];
   if (key.empty() || !partition.location.empty()) {

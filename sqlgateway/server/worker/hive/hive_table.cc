@@ -160,6 +160,10 @@ Result<catalog::Definition> HiveDefinitionOf(const HiveTable& table, const std::
     if (std::ranges::count(table.columns, column.name, &hive::Column::name) > 1)
       return Refuse(sqlstate::kDuplicateColumn, "column \"" + column.name + "\" specified more than once");
     definition.columns.push_back({column.name, hive::EngineName(column.type), column.comment});
+    // Comparisons must ignore the padding. The type has no length, because Hive also reads values that are too long.
+    if (column.type.Is(hive::kChar))
+      definition.options.emplace_back(std::string(files::kColumnTypePrefix) + column.name,
+                                      types::TypeText({types::oid::kBpchar}));
     if (std::string name = hive::HiveName(column.type); name.find("char(") != std::string::npos && hive::ParseTypeName(name).ok())
       definition.options.emplace_back(std::string(kHiveTypePrefix) + column.name, std::move(name));
   }

@@ -118,6 +118,13 @@ Status RenamePartition(Work& work, FileChanges& files, const ServedTable& served
   if (!old[0].is_elsewhere && served.shown.type != metastore::kManagedTable)
     return Refuse(sqlstate::kNotSupported, "renaming the partition would move " + old[0].path + ", which the table does not own",
                   "If that is meant, use ALTER TABLE in tusk hive.");
+  // Spark would then move day=1 into Day=1, and no longer find its files.
+  for (const auto& [name, column] : served.table.properties) {
+    if (served.shown.type == metastore::kManagedTable && name.starts_with("spark.sql.sources.schema.partCol.") &&
+        column != text::ToLower(column))
+      return Refuse(sqlstate::kNotSupported, "cannot rename a partition of the column " + column + ", whose name has upper case",
+                    "Insert its rows into the new partition, and drop it.");
+  }
   TUSK_TRY(CheckNewPartition(served, request.partitions.at(0)));
   return RunHive(work, files,
                  hive::RenamePartition{served.name(), SpecOfValues(served, request.values),

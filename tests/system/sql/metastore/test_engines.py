@@ -105,6 +105,19 @@ class Engines(MetastoreCase):
         self.spark("CREATE TABLE u STORED AS orc PARTITIONED BY (month) AS TABLE t", "INSERT OVERWRITE u PARTITION (month = 1) SELECT id FROM t WHERE id < 0")
         self.assert_rows("hive", "u", [])
 
+    def test_what_one_engine_would_misread_is_refused(self):
+        self.spark("CREATE TABLE mixed USING parquet PARTITIONED BY (Day) AS SELECT 1 AS id, 1 AS Day", "CREATE TABLE buckets (id int) USING parquet CLUSTERED BY (id) INTO 4 BUCKETS",
+                   "CREATE TABLE filled USING parquet AS SELECT 1 AS id", "ALTER TABLE filled ADD COLUMNS (n int DEFAULT 42)")
+        self.assertRaisesRegex(SparkError, "upper case", self.spark, "ALTER TABLE mixed PARTITION (Day = 1) RENAME TO PARTITION (Day = 9)")
+        self.assert_rows("hive", "mixed", [(1, 1)])
+        for statement, reason in {"INSERT INTO buckets VALUES (3)": "into buckets", "SELECT * FROM filled": "DEFAULT", "INSERT INTO filled (id) VALUES (2)": "DEFAULT"}.items():
+            self.assertRaisesRegex(psycopg.NotSupportedError, reason, self.hive, statement)
+        self.assertEqual((self.spark("TABLE buckets"), self.spark("TABLE filled")), ([], [(1, 42)]))
+
+    def test_comparisons_ignore_the_padding_of_char(self):
+        self.spark("CREATE TABLE t (id int, c char(4)) USING parquet", "INSERT INTO t VALUES (1, 'ab'), (2, 'abc')")
+        self.assert_rows("hive", "t", [(1,)], "SELECT id FROM {} WHERE c = 'ab'")
+
     def test_everyday_statements_of_spark(self):
         db = f"{self.db}x"
         self.assertRaisesRegex(SparkError, "spark.sql.warehouse.dir", self.spark, f"CREATE DATABASE {db}")
