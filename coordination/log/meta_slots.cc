@@ -21,6 +21,11 @@ Status MetaSlots::Create(storage::Disk& disk, const std::string& path, const Log
   return storage::WriteFileAtomically(disk, path, bytes);
 }
 
+// A forked child shares the lock until it executes a program, so closing the file would not release it.
+MetaSlots::~MetaSlots() {
+  if (file_->fd() >= 0) ::flock(file_->fd(), LOCK_UN);
+}
+
 Result<std::unique_ptr<MetaSlots>> MetaSlots::Open(storage::Disk& disk, const std::string& path, const LogIdentity& identity) {
   TUSK_ASSIGN(auto file, disk.Open(path, storage::OpenMode::kReadWrite));
   if (file->fd() >= 0 && ::flock(file->fd(), LOCK_EX | LOCK_NB) != 0) {

@@ -27,6 +27,7 @@ class MetaSlots {
   static Status Create(storage::Disk& disk, const std::string& path, const LogIdentity& identity);
   // kNotFound; kFailedPrecondition: another log's; kAlreadyExists: another process has it open; kCorruption.
   static Result<std::unique_ptr<MetaSlots>> Open(storage::Disk& disk, const std::string& path, const LogIdentity& identity);
+  ~MetaSlots();
 
   LogMeta current() const;
   // What the meta and the hint said about durability when the file was opened.

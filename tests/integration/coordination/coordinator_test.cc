@@ -1,6 +1,9 @@
 // Coordinators as their daemons run them, with clients on sockets.
 #include <gtest/gtest.h>
+#include <sys/wait.h>
+#include <unistd.h>
 
+#include <csignal>
 #include <filesystem>
 
 #include "common/rpc/client.h"
@@ -335,6 +338,19 @@ TEST_F(CoordinatorTest, WhoDoesNotKnowTheSecretCannotJoinManageOrCopyTheGroup) {
   ASSERT_NO_FATAL_FAILURE(Start(3, AddressOf(0) + "," + AddressOf(3)));
   const auto greeted = calls.CallBlocking(peer, kGreet, [](wire::GreetRequest::Builder) {});
   EXPECT_EQ(greeted.status().code(), Code::kPermissionDenied);
+}
+
+TEST_F(CoordinatorTest, AForkedChildDoesNotKeepAClosedLogLocked) {
+  ASSERT_NO_FATAL_FAILURE(StartAll(1));
+  ASSERT_EQ(ErrorOf(Connect(0)->Create("/kept")), ZError::kOk);
+  const pid_t child = ::fork();
+  ASSERT_GE(child, 0);
+  if (child == 0) ::_exit(::pause());
+  members_.clear();
+  const Status reopened = BackUpFolder(storage::Disk::Posix(), FolderOf(0), folder_.path() + "/backup").status();
+  ::kill(child, SIGKILL);
+  ::waitpid(child, nullptr, 0);
+  EXPECT_TRUE(reopened.ok()) << reopened;
 }
 
 TEST_F(CoordinatorTest, WhatOneMemberHasIsEnoughForANewGroupWhenTheOthersAreLost) {
