@@ -14,6 +14,7 @@
 #include "sqlgateway/execution/warehouse/sequences.h"
 #include "sqlgateway/execution/warehouse/table_locks.h"
 #include "sqlgateway/language/dialect/parse.h"
+#include "sqlgateway/storage/files/hive_table.h"
 #include "sqlgateway/values/protocol/sql_error.h"
 
 namespace tusk::sql::warehouse {
@@ -153,6 +154,11 @@ Result<catalog::Relation> NameResolver::GetTable(const dialect::Name& name) {
   if (!found && !name.schema.empty()) return NoRelation(name);
   TUSK_ASSIGN(auto relation, found ? std::move(*found) : Get(name));
   if (IsForeignTable(relation)) return RefuseForeignTable(relation, "this statement");
+  if (relation.definition && files::IsHiveTable(relation.definition->options)) {
+    return Refuse(sqlstate::kWrongObjectType,
+                  "\"" + relation.name + "\" is a Hive table of plain files, which this statement cannot change",
+                  "Use tusk hive, or the engine that created it.");
+  }
   if (!relation.is_table())
     return ToStatus({std::string(sqlstate::kWrongObjectType), "\"" + relation.name + "\" is not a table"});
   return relation;

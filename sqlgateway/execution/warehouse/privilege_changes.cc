@@ -27,6 +27,11 @@ Status ChangeOwnerOf(dfs::FileSystem& files, const std::string& path, const Priv
 Status ChangeGrantee(dfs::FileSystem& files, const std::string& path, const PrivilegeChange& change, const std::string& grantee) {
   const auto after = [&](catalog::Privileges before) { return GrantedAfter(change, grantee, before); };
   if (change.folder.empty()) return catalog::ChangeGranted(files, path, change.type, grantee, after).status();
+  if (change.type == catalog::ObjectType::kDefinition) {
+    // The files of a managed Hive table get the same change as its definition.
+    TUSK_TRY(catalog::ChangeGranted(files, path, change.type, grantee, after));
+    return catalog::ChangeGranted(files, change.folder, catalog::ObjectType::kTable, grantee, after).status();
+  }
   TUSK_ASSIGN(const catalog::Privileges held, catalog::ChangeGranted(files, change.folder, change.type, grantee, after));
   // Every privilege on a sequence, or on a table in another directory, needs its definition to be readable.
   const auto readable = [held](catalog::Privileges) { return held == 0 ? catalog::Privileges{0} : catalog::privilege::kSelect; };

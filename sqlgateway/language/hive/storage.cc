@@ -183,6 +183,7 @@ Result<FileFormat> FileFormatOf(const Properties& properties) {
                               "Use Spark, or let it copy the rows into a table without defaults.");
   if (IsOnlyForSpark(properties))
     return UnsupportedStorage("Spark's own description of a " + ProviderOf(properties) + " table",
+                              "Spark stores it if Hive lacks the format or a column's type, such as timestamp_ntz or interval. "
                               "Use Spark, or read the files by their path.");
   const std::string stored = PropertyOr(properties, kFormatProperty, "textfile"),
                     serde = PropertyOr(properties, kSerdeProperty, "");

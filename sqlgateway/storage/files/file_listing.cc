@@ -7,6 +7,7 @@
 #include "common/base/try.h"
 #include "common/text/ascii.h"
 #include "dfs/protocol/glob.h"
+#include "mapreduce/distcp/parallel.h"
 #include "sqlgateway/values/protocol/sql_error.h"
 
 namespace tusk::sql::files {
@@ -87,7 +88,8 @@ class FileLister {
  public:
   FileLister(dfs::FileSystem& fs, bool follow_symlinks) : fs_(fs), follow_symlinks_(follow_symlinks) {}
 
-  std::vector<ListedFile> Finish() && {
+  Result<std::vector<ListedFile>> Finish() && {
+    while (!pending_.empty()) TUSK_TRY(AddPendingDirectories());
     const auto path = [](const ListedFile& file) -> const std::string& { return file.status.path; };
     std::ranges::sort(files_, {}, path);
     const auto is_same = [](const ListedFile& a, const ListedFile& b) { return a.status.path == b.status.path; };
@@ -100,7 +102,8 @@ class FileLister {
     if (!status.ok()) return status.status().code() == Code::kNotFound ? OkStatus() : status.status();
     status->path = path;
     if (!status->is_directory) return AddFile(std::move(*status));
-    return AddDirectory(path, /*in_partition=*/false, 0);
+    pending_.push_back({path, /*in_partition=*/false, 0});
+    return OkStatus();
   }
 
   // The name ** stands for any number of directories.
@@ -108,7 +111,8 @@ class FileLister {
     const std::string& name = names.front();
     const bool is_last = names.size() == 1, is_recursive = name == "**";
     if (!IsGlobPattern(name) && !is_last) return AddMatches(base + "/" + name, names.subspan(1), depth);
-    TUSK_ASSIGN(Entries entries, List(base, /*checks_layout=*/!is_last || is_recursive || name == "*", depth));
+    TUSK_ASSIGN(Entries entries, List(base, depth));
+    TUSK_TRY(KeepData(base, /*checks_layout=*/!is_last || is_recursive || name == "*", &entries));
     if (is_recursive && !is_last) TUSK_TRY(AddMatches(base, names.subspan(1), depth + 1));
     // A file named * must not hide its neighbors.
     const auto has_this_name = [&](const dfs::FileStatus& entry) { return BaseNameOf(entry.path) == name; };
@@ -123,39 +127,66 @@ class FileLister {
       } else if (is_recursive || !is_last) {
         TUSK_TRY(AddMatches(entry.path, names.subspan(is_recursive ? 0 : 1), depth + 1));
       } else if (IsPartitionName(own) || names_directories) {
-        TUSK_TRY(AddDirectory(entry.path, /*in_partition=*/IsPartitionName(own), depth + 1));
+        pending_.push_back({entry.path, /*in_partition=*/IsPartitionName(own), depth + 1});
       }
     }
     return OkStatus();
   }
 
  private:
+  struct Directory {
+    std::string path;
+    bool in_partition = false;
+    int depth = 0;
+    Entries entries{};
+  };
+
   Status AddFile(dfs::FileStatus status) {
     PartitionValues partition = PartitionValuesOf(status.path);
     files_.push_back({std::move(status), std::move(partition)});
     return OkStatus();
   }
 
-  Status AddDirectory(const std::string& path, bool in_partition, int depth) {
-    TUSK_ASSIGN(Entries entries, List(path, /*checks_layout=*/true, depth));
-    for (dfs::FileStatus& entry : entries) {
+  // With several NameNodes, each read waits for a round among them, which concurrent reads share. The deepest directories come
+  // first, so that a cycle of links is found soon.
+  Status AddPendingDirectories() {
+    constexpr ptrdiff_t kDirectoriesAtOnce = 4096;
+    constexpr size_t kListingThreads = 64, kDirectoriesPerThread = 4;
+    const auto first = pending_.end() - std::min(std::ssize(pending_), kDirectoriesAtOnce);
+    std::vector<Directory> batch(first, pending_.end());
+    pending_.erase(first, pending_.end());
+    const size_t threads = std::min(kListingThreads, batch.size() / kDirectoriesPerThread);
+    TUSK_TRY(mr::distcp::ParallelFor(batch.size(), threads, [&](size_t index) -> Status {
+      TUSK_ASSIGN(batch[index].entries, List(batch[index].path, batch[index].depth));
+      return OkStatus();
+    }));
+    for (Directory& directory : batch) TUSK_TRY(AddDirectory(std::move(directory)));
+    return OkStatus();
+  }
+
+  Status AddDirectory(Directory directory) {
+    TUSK_TRY(KeepData(directory.path, /*checks_layout=*/true, &directory.entries));
+    for (dfs::FileStatus& entry : directory.entries) {
       const std::string_view name = BaseNameOf(entry.path);
       if (!entry.is_directory) {
         TUSK_TRY(AddFile(std::move(entry)));
-      } else if (in_partition || IsPartitionName(name) || name.starts_with("HIVE_UNION_SUBDIR_")) {
-        TUSK_TRY(AddDirectory(entry.path, /*in_partition=*/true, depth + 1));
+      } else if (directory.in_partition || IsPartitionName(name) || name.starts_with("HIVE_UNION_SUBDIR_")) {
+        pending_.push_back({entry.path, /*in_partition=*/true, directory.depth + 1});
       }
     }
     return OkStatus();
   }
 
-  // Returns the entries that are not hidden, with links replaced by what they lead to.
-  Result<Entries> List(const std::string& directory, bool checks_layout, int depth) {
+  Result<Entries> List(const std::string& directory, int depth) const {
     if (depth > kMaxDirectoryDepth)
       return InvalidArgument(directory + " is nested too deeply; does a symbolic link form a cycle?");
     auto entries = fs_.List(directory.empty() ? "/" : directory);
     if (entries.status().code() == Code::kNotFound) return Entries();
-    TUSK_TRY(entries.status());
+    return entries;
+  }
+
+  // Keeps the entries that are not hidden, and replaces links by what they lead to.
+  Status KeepData(const std::string& directory, bool checks_layout, Entries* entries) {
     if (checks_layout) TUSK_TRY(RefuseTableFormats(directory, *entries));
     // A directory whose entries have passed needs no further look.
     if (checks_layout) checked_.insert(directory);
@@ -168,7 +199,7 @@ class FileLister {
       TUSK_ASSIGN(entry, fs_.Stat(path));
       entry.path = path;
     }
-    return entries;
+    return OkStatus();
   }
 
   static Status UnsupportedLayout(const std::string& directory, const std::string& what) {
@@ -235,6 +266,7 @@ class FileLister {
   dfs::FileSystem& fs_;
   const bool follow_symlinks_;
   std::vector<ListedFile> files_;
+  std::vector<Directory> pending_;
   std::set<std::string> checked_, checked_for_iceberg_;
 };
 

@@ -31,6 +31,7 @@
 #include "sqlgateway/server/worker/row_changes.h"
 #include "sqlgateway/server/worker/run_query.h"
 #include "sqlgateway/server/worker/table_parts.h"
+#include "sqlgateway/storage/files/hive_table.h"
 #include "sqlgateway/storage/rowlog/dead_letters.h"
 #include "sqlgateway/storage/tables/keys.h"
 #include "sqlgateway/storage/tables/protocol_rules.h"
@@ -113,7 +114,11 @@ Result<Outcome> DefineFiles(Work& work, const dialect::CreateTable& create, cons
   // What cannot be read is said now, and columns that were not given are those of the files.
   work.transaction.Add(
       {warehouse::NameChange::Kind::kDefine, schema, create.name.name, "", "", catalog::ToJson(definition), false});
-  TUSK_ASSIGN(const auto found, work.engine.Describe(FormatSql("SELECT * FROM {}", SqlName(schema, create.name.name))));
+  engine::Description found;
+  // A dump also has the tables that only Spark can read.
+  if (definition.columns.empty() || OptionOf(create.options, files::kUnreadableOption).empty()) {
+    TUSK_ASSIGN(found, work.engine.Describe(FormatSql("SELECT * FROM {}", SqlName(schema, create.name.name))));
+  }
   if (definition.columns.empty()) {
     for (const engine::Column& column : found.columns) definition.columns.push_back({column.name, column.engine_type});
     work.transaction.Add(

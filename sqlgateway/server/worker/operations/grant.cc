@@ -6,8 +6,11 @@
 #include "sqlgateway/execution/warehouse/field_properties.h"
 #include "sqlgateway/execution/warehouse/privilege_changes.h"
 #include "sqlgateway/server/worker/authorize.h"
+#include "sqlgateway/server/worker/hive/database_attributes.h"
+#include "sqlgateway/server/worker/hive/statements.h"
 #include "sqlgateway/server/worker/operations/operations.h"
 #include "sqlgateway/storage/catalog/stored_privileges.h"
+#include "sqlgateway/storage/files/hive_table.h"
 
 namespace tusk::sql::worker {
 namespace {
@@ -76,6 +79,37 @@ warehouse::PrivilegeChange RightsChangeOn(Work& work, const warehouse::Securable
   return {kind, object.schema, object.name, has_two_parts ? object.path : "", "", 0, object.type};
 }
 
+// A managed Hive table owns its directory, unless that belongs to another user or holds the files of other tables.
+Result<bool> OwnsItsDirectory(Work& work, const catalog::Relation& relation) {
+  const catalog::Definition& definition = *relation.definition;
+  if (HiveFlagOf(HivePropertiesOf(definition), hive::kPurgeProperty) != true) return false;
+  const auto directory = work.catalog.files().StatLink(definition.location);
+  if (IsReadFailure(directory.status())) return directory.status();
+  if (!directory.ok() || !directory->is_directory || directory->owner != relation.owner) return false;
+  TUSK_ASSIGN(const DatabaseAttributes database, ReadDatabaseAttributes(work, relation.schema));
+  if (definition.location == database.location + "/" + relation.name) return true;
+  const Status is_separate = CheckMayEmpty(work, definition.location, false);
+  if (IsReadFailure(is_separate)) return is_separate;
+  return is_separate.ok() && !OtherUserOfLocation(work, {.relation = relation});
+}
+
+// Other engines read the files directly, so a user must learn if REVOKE does not reach them all.
+Status ExtendToHiveFiles(Work& work, const catalog::Relation& relation, warehouse::PrivilegeChange* change) {
+  const std::string& location = relation.definition->location;
+  TUSK_ASSIGN(const bool owns_directory, OwnsItsDirectory(work, relation));
+  if (owns_directory) change->folder = location;
+  std::string unchanged = owns_directory ? "" : location;
+  for (const auto& [name, value] : relation.definition->options) {
+    if (unchanged.empty() && name.starts_with(files::kHivePartitionPrefix) && !value.starts_with(location + "/"))
+      unchanged = value;
+  }
+  if (!unchanged.empty() && change->kind == warehouse::PrivilegeChange::Kind::kRevoke) {
+    work.notices.push_back({"01006", "the files in " + unchanged + " keep their permissions, because the table does not own them",
+                            "", "Change them with tusk dfs -chmod or -setfacl."});
+  }
+  return OkStatus();
+}
+
 Status GrantOnObject(Work& work, const dialect::Grant& grant, const warehouse::Securable& object,
                      const catalog::Relation* relation, catalog::Privileges privileges) {
   warehouse::AccessControl& access = work.names.access();
@@ -84,6 +118,8 @@ Status GrantOnObject(Work& work, const dialect::Grant& grant, const warehouse::S
   warehouse::PrivilegeChange change = RightsChangeOn(
       work, object, relation, grant.grant ? warehouse::PrivilegeChange::Kind::kGrant : warehouse::PrivilegeChange::Kind::kRevoke);
   change.privileges = privileges;
+  if (relation != nullptr && relation->definition && files::IsHiveTable(relation->definition->options))
+    TUSK_TRY(ExtendToHiveFiles(work, *relation, &change));
   const std::string shown = object.noun + " " + (object.name.empty() ? object.schema : object.name);
   for (const std::string& written : grant.users) {
     TUSK_ASSIGN(change.user, ResolveUserName(work, written));

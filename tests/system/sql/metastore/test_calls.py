@@ -145,6 +145,34 @@ class Calls(MetastoreCase):
         for query in "TABLE w", "SELECT count(*) FROM w WHERE id = 1", "SELECT id FROM t JOIN w USING (id)":
             self.assertRaisesRegex(psycopg.NotSupportedError, "dialect of Trino", self.sql, query)
 
+    def test_privileges_reach_the_files_of_a_managed_table(self):
+        self.client.create_table(text_table(self.db, "e", location=self.directory))
+        self.client.create_table(text_table(self.db, "m"))
+        self.hive("INSERT INTO e VALUES (1); INSERT INTO m VALUES (2)")
+        warnings, files = [], f"/user/hive/warehouse/{self.db}.db/m/*"
+        self.sql.connection.add_notice_handler(lambda notice: warnings.append(notice.message_primary))
+        self.sql("REVOKE ALL ON e, m FROM PUBLIC; GRANT SELECT ON m TO bob")
+        self.assertEqual([self.directory in warning for warning in warnings], [True])
+        self.hive("INSERT INTO m VALUES (2)")
+        self.assertEqual(self.cluster.tusk("dfs", "-cat", files, user="bob"), "2\n2\n")
+        self.cluster.refused("dfs", "-cat", files, user="eve")
+        self.hive("INSERT OVERWRITE TABLE m VALUES (3)")
+        self.assertEqual(self.cluster.tusk("dfs", "-cat", files, user="bob"), "3\n")
+        self.cluster.refused("dfs", "-cat", files, user="eve")
+        self.sql("REVOKE SELECT ON m FROM bob")
+        self.cluster.refused("dfs", "-cat", files, user="bob")
+
+    def test_a_dump_restores_a_table_that_only_spark_reads(self):
+        self.hive(f"CREATE EXTERNAL TABLE t (col array<string>) LOCATION '{self.directory}'")
+        table = self.client.get_table(self.db, "t")
+        table.parameters["spark.sql.sources.provider"], table.sd.inputFormat = "csv", "org.apache.hadoop.mapred.SequenceFileInputFormat"
+        self.client.alter_table(self.db, "t", table)
+        before = self.client.get_table(self.db, "t")
+        dump = self.cluster.expect("pg_dump", "--table", f"{self.db}.t", self.sql.text).stdout
+        self.sql("DROP TABLE t")
+        self.cluster.expect("psql", "-v", "ON_ERROR_STOP=1", self.sql.text, stdin=dump)
+        self.assertEqual(self.client.get_table(self.db, "t"), before)
+
     def test_the_connection_outlasts_an_unknown_call(self):
         with socket.create_connection((self.host, PORT)) as other:
             other.sendall(b"GET / HTTP/1.1\r\n\r\n")
