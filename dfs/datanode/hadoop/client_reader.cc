@@ -39,19 +39,19 @@ Status SendEncrypted(PipelineContext& context, ClientStream& stream, ReplicaRead
 
 // `pending` is sent together with the first packet. An empty packet ends the range.
 Status SendClientPackets(PipelineContext& context, ClientStream& stream, ReplicaReader& replica, uint64_t begin, uint64_t end,
-                         std::string pending) {
+                         bool sends_checksums, std::string pending) {
   const uint32_t chunk = replica.chunk_bytes();
   const uint64_t step = std::max<uint64_t>(kReadPacketBytes / chunk, 1) * chunk;
   AdviseSequential(replica, begin, end);
   int64_t seqno = 0;
   for (uint64_t at = begin; at < end; at += step) {
     const auto bytes = static_cast<uint32_t>(std::min(step, end - at));
-    const size_t crc_bytes = 4 * ChunkCount(bytes, chunk);
+    const size_t crc_bytes = sends_checksums ? 4 * ChunkCount(bytes, chunk) : 0;
     AppendPacketHead({.offset = at, .seqno = seqno++, .data_bytes = bytes}, crc_bytes, pending);
     pending.resize(pending.size() + crc_bytes);
     const auto prefix = std::as_writable_bytes(std::span(pending));
     const auto crcs = prefix.last(crc_bytes);
-    TUSK_TRY(ReadStoredChecksums(context, replica, at / chunk, crcs));
+    if (sends_checksums) TUSK_TRY(ReadStoredChecksums(context, replica, at / chunk, crcs));
     for (size_t i = 0; i < crc_bytes; i += 4) std::ranges::reverse(crcs.subspan(i, 4));
     TUSK_TRY(stream.encrypted() ? SendEncrypted(context, stream, replica, pending, at, bytes)
                                 : SendReplicaBytes(context, stream.socket(), replica, prefix, at, bytes));
@@ -105,7 +105,7 @@ Status ServeClientRead(PipelineContext& context, ClientStream& stream, const pro
 
   proto::BlockOpResponse response = ResponseOf(OkStatus());
   proto::ReadOpChecksumInfo& info = *response.mutable_read_op_checksum_info();
-  info.mutable_checksum()->set_type(proto::CHECKSUM_CRC32C);
+  info.mutable_checksum()->set_type(request.send_checksums() ? proto::CHECKSUM_CRC32C : proto::CHECKSUM_NULL);
   info.mutable_checksum()->set_bytes_per_checksum(chunk);
   info.set_chunk_offset(begin);
   std::string reply;
@@ -113,7 +113,7 @@ Status ServeClientRead(PipelineContext& context, ClientStream& stream, const pro
   context.metrics.reads.Increment();
   TUSK_TRY(TUSK_FAULT_POINT("datanode.before_read"));
   TUSK_TRY(stream.socket().SetTimeout(kPausedReader));
-  Status sent = SendClientPackets(context, stream, *replica, begin, end, std::move(reply));
+  Status sent = SendClientPackets(context, stream, *replica, begin, end, request.send_checksums(), std::move(reply));
   if (sent.code() == Code::kUnavailable) return Cancelled(sent.message());
   TUSK_TRY(std::move(sent));
   // A client that wants to use the connection again says how the read went. The others close it.

@@ -20,4 +20,7 @@ Handlers TokenHandlers();
 // HAServiceProtocol.
 Handlers HaServiceHandlers();
 
+// In HDFS the missing parents of a new file or link take the mode of the directory above them.
+Task<Status> MakeMissingParents(Call& call, const std::string& file);
+
 }  // namespace tusk::dfs::hadoop

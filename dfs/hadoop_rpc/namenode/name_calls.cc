@@ -1,6 +1,7 @@
 // The calls that make, move and remove names.
 #include "dfs/hadoop_rpc/namenode/file_status.h"
 #include "dfs/hadoop_rpc/namenode/handlers.h"
+#include "dfs/protocol/new_name.h"
 #include "dfs/protocol/path.h"
 #include "dfs/protocol/user_path.h"
 
@@ -100,6 +101,9 @@ Task<Status> Concat(Call& call, const proto::ConcatRequest& request, proto::Empt
 Task<Status> CreateSymlink(Call& call, const proto::CreateSymlinkRequest& request, proto::Empty&) {
   if (!SchemeOf(request.target()).empty())
     co_return InvalidArgument("cannot link to the URI " + request.target() + "; write a path of this cluster, such as /data");
+  if (request.create_parent()) {
+    TUSK_CO_TRY(co_await MakeMissingParents(call, request.link()));
+  }
   auto link = call.BeginOnce(kCreateSymlink);
   link.setPath(call.Path(request.link()));
   link.setTarget(TextOf(request.target()));
@@ -108,6 +112,19 @@ Task<Status> CreateSymlink(Call& call, const proto::CreateSymlinkRequest& reques
 }
 
 }  // namespace
+
+Task<Status> MakeMissingParents(Call& call, const std::string& file) {
+  const auto inherited = call.backend.ModeAboveMissingParent(StringOf(call.Path(file)));
+  if (!inherited) co_return OkStatus();
+  TUSK_CO_ASSIGN(const std::string path, NormalizePath(file));
+  TUSK_CO_TRY(CheckNewName(path, PathName(path)));
+  auto mkdirs = call.Begin(kMkdirs);
+  const std::string parent(PathParent(path));
+  mkdirs.setPath(call.Path(parent));
+  mkdirs.setParents(true);
+  mkdirs.setMode((*inherited & 0777) | 0300);
+  co_return co_await call.Run();
+}
 
 Handlers NameHandlers() {
   return {{"mkdirs", Handle<Mkdirs>(CallKind::kCreate)},

@@ -7,8 +7,8 @@
 #include "dfs/hadoop_rpc/namenode/file_status.h"
 #include "dfs/hadoop_rpc/namenode/handlers.h"
 #include "dfs/protocol/convert.h"
-#include "dfs/protocol/new_name.h"
 #include "dfs/protocol/path.h"
+#include "dfs/protocol/placement_hints.h"
 #include "dfs/protocol/storage_policy.h"
 
 namespace tusk::dfs::hadoop {
@@ -16,7 +16,7 @@ namespace {
 
 constexpr uint32_t kCreateFlag = 1;
 constexpr uint32_t kOverwriteFlag = 2;
-constexpr int kNoLocalRackFlag = 3;
+constexpr int kNoLocalWriteFlag = 1, kNoLocalRackFlag = 3;
 constexpr std::chrono::milliseconds kTruncationPoll{10}, kTruncationPatience{30'000};
 
 Task<Status> RunCreate(Call& call, const proto::CreateRequest& request, unsigned step) {
@@ -29,18 +29,6 @@ Task<Status> RunCreate(Call& call, const proto::CreateRequest& request, unsigned
   create.setMode(ModeOf(request.masked()));
   create.setUnmasked(ModeOf(request.unmasked()));
   return call.Run();
-}
-
-// In HDFS the missing parents of a new file take the mode of the directory above them, and not one derived from the file's.
-Task<Status> MakeParents(Call& call, const std::string& file, uint16_t inherited) {
-  TUSK_CO_ASSIGN(const std::string path, NormalizePath(file));
-  TUSK_CO_TRY(CheckNewName(path, PathName(path)));
-  auto mkdirs = call.Begin(kMkdirs);
-  const std::string parent(PathParent(path));
-  mkdirs.setPath(call.Path(parent));
-  mkdirs.setParents(true);
-  mkdirs.setMode((inherited & 0777) | 0300);
-  co_return co_await call.Run();
 }
 
 // HDFS overwrites a file even while another client writes it, and restarted tasks rely on that.
@@ -66,9 +54,7 @@ Task<Status> Create(Call& call, const proto::CreateRequest& request, proto::File
     TUSK_CO_TRY(co_await call.LookUp(request.src()));
   }
   if (request.create_parent()) {
-    if (const auto inherited = call.backend.ModeAboveMissingParent(StringOf(call.Path(request.src())))) {
-      TUSK_CO_TRY(co_await MakeParents(call, request.src(), *inherited));
-    }
+    TUSK_CO_TRY(co_await MakeMissingParents(call, request.src()));
   }
   call.ActAs(request.client_name());
   Status created = co_await RunCreate(call, request, 0);
@@ -144,12 +130,11 @@ Task<Status> AddBlock(Call& call, const proto::AddBlockRequest& request, proto::
   add.setInode(file.value());
   ToWire(FromProto(request.previous()), add.initPrevious());
   SetNodeIds(request.exclude_nodes(), add.initExclude(static_cast<unsigned>(request.exclude_nodes_size())));
-  // The first replica goes to the writer's host. The other two flags ask not to prefer that host.
   if (request.favored_nodes_size() > 0) {
     const std::string host = request.favored_nodes(0).substr(0, request.favored_nodes(0).rfind(':'));
     add.getCaller().setHost(TextOf(host));
   } else if (request.flags_size() > 0) {
-    add.getCaller().setHost("-");
+    add.getCaller().setHost(std::ranges::count(request.flags(), kNoLocalWriteFlag) > 0 ? kAvoidWritersHost : kPreferNoHost);
   }
   TUSK_CO_TRY(co_await call.Run());
   ToProto(FromWire(call.Reply(kAddBlock).getLocated()), *response.mutable_block());

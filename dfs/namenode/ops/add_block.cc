@@ -3,6 +3,7 @@
 // the state when it is applied.
 #include "dfs/namenode/ops/operation.h"
 #include "dfs/protocol/convert.h"
+#include "dfs/protocol/placement_hints.h"
 
 namespace tusk::dfs::namenode {
 
@@ -28,6 +29,22 @@ Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::ADD_B
 
 namespace {
 
+Result<std::vector<DataNodeId>> ChooseBlockTargets(Core& core, const CallContext& call, wire::AddBlockRequest::Reader request,
+                                                   const OpenFile& file) {
+  const std::string_view host = HostOf(request.getCaller(), call);
+  const auto choose = [&](std::vector<DataNodeId> exclude) {
+    for (const uint64_t node : request.getExclude()) exclude.emplace_back(node);
+    return core.blocks.targets.Choose(host, file.inode.replication, file.inode.block_size, exclude, {}, PolicyOf(core, file.id));
+  };
+  if (host == kAvoidWritersHost) {
+    std::vector<DataNodeId> local;
+    for (const NodeIndex node : core.blocks.nodes().OnHost(call.peer_host)) local.push_back(core.blocks.nodes()[node].info.id);
+    auto remote = choose(std::move(local));
+    if (remote.ok() && remote->size() == file.inode.replication) return remote;
+  }
+  return choose({});
+}
+
 Status FillAddBlock(Core& core, const CallContext& call, wire::AddBlockRequest::Reader request, edit::AddBlock::Builder edit) {
   TUSK_ASSIGN(const OpenFile file, FindOpenFile(core.state->view(), InodeId(request.getInode()), ClientOf(request.getCaller())));
   if (file.inode.block_count >= core.options.max_blocks_per_file) {
@@ -36,11 +53,7 @@ Status FillAddBlock(Core& core, const CallContext& call, wire::AddBlockRequest::
                              std::to_string(core.options.max_blocks_per_file) +
                              " are allowed here (dfs.max_blocks_per_file); write it with a larger block size");
   }
-  std::vector<DataNodeId> exclude;
-  for (const uint64_t node : request.getExclude()) exclude.emplace_back(node);
-  TUSK_ASSIGN(const std::vector<DataNodeId> targets,
-              core.blocks.targets.Choose(HostOf(request.getCaller(), call), file.inode.replication, file.inode.block_size,
-                                         exclude, {}, PolicyOf(core, file.id)));
+  TUSK_ASSIGN(const std::vector<DataNodeId> targets, ChooseBlockTargets(core, call, request, file));
   edit.setInode(request.getInode());
   SetEditBlock(FromRequest(request.getPrevious()), edit.initPrevious());
   SetTargets(targets, edit.initTargets(static_cast<unsigned>(targets.size())));

@@ -51,6 +51,26 @@ class HadoopWriter : public HadoopCalls {
   std::string writer = "DFSClient_1";
 };
 
+TEST_F(HadoopWriter, NoLocalWriteUsesTheWritersHostOnlyIfThereAreTooFewOthers) {
+  Create();
+  call.peer_host = AddBlock().locs(0).id().host_name();
+  proto::AddBlockRequest request;
+  request.set_src("/f");
+  request.set_client_name(writer);
+  request.add_flags(1);
+  const auto is_local = [&](const auto& node) { return node.id().host_name() == call.peer_host; };
+  proto::LocatedBlock block;
+  for (int i = 0; i < 20; ++i) {
+    Create(true);
+    block = Ask<proto::LocatedBlockResponse>("addBlock", request).block();
+    EXPECT_EQ(std::ranges::count_if(block.locs(), is_local), 0);
+  }
+  *request.add_exclude_nodes() = block.locs(0);
+  Create(true);
+  block = Ask<proto::LocatedBlockResponse>("addBlock", request).block();
+  EXPECT_EQ(std::ranges::count_if(block.locs(), is_local), 1);
+}
+
 TEST_F(HadoopWriter, CompleteWaitsForTheLastBlockAndMayBeRepeated) {
   Create();
   proto::LocatedBlock block = AddBlock();
