@@ -117,6 +117,20 @@ Status PrepareJava(const std::string& scratch, const std::string& site, const co
                                                              {"mapreduce.client.completion.pollinterval", "500"}}});
 }
 
+// Hadoop keeps its native library in lib/native, beside share/hadoop. With Kerberos, a shuffle does not work without it.
+std::string JavaLibraryPath(const std::string& jars) {
+  Arguments directories = JavaListOf(JavaVariable("JAVA_LIBRARY_PATH"), ":");
+  for (const std::string& entry : JavaListOf(jars, ":")) {
+    const size_t home_end = entry.rfind("/share/hadoop/");
+    if (home_end == std::string::npos) continue;
+    directories.push_back(entry.substr(0, home_end) + "/lib/native");
+    break;
+  }
+  if (const std::string others = JavaVariable("LD_LIBRARY_PATH"); !directories.empty() && !others.empty())
+    directories.push_back(others);
+  return text::Join(directories, ":");
+}
+
 Arguments JavaCommandLine(const std::string& scratch, const std::string& site, const std::string& jars) {
   const std::string home = JavaVariable("JAVA_HOME"), own = JavaVariable("HADOOP_CLASSPATH");
   const std::string entries = JavaVariable("HADOOP_USER_CLASSPATH_FIRST").empty() ? jars + ":" + own : own + ":" + jars;
@@ -124,6 +138,8 @@ Arguments JavaCommandLine(const std::string& scratch, const std::string& site, c
   for (const std::string& entry : JavaListOf(site + ":" + entries, ":")) class_path += ":" + entry;
   Arguments words{home.empty() ? "java" : home + "/bin/java", "-Djava.net.preferIPv4Stack=true", "-Djava.io.tmpdir=" + scratch,
                   "-cp", class_path};
+  if (const std::string libraries = JavaLibraryPath(jars); !libraries.empty())
+    words.push_back("-Djava.library.path=" + libraries);
   if (const std::string logger = JavaVariable("HADOOP_ROOT_LOGGER"); !logger.empty())
     words.push_back("-Dhadoop.root.logger=" + logger);
   for (const char* const name : {"HADOOP_HEAPSIZE", "HADOOP_HEAPSIZE_MAX"}) {

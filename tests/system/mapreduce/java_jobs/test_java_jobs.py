@@ -80,6 +80,11 @@ class Secured(JavaTest):
         self.cluster.refused("dfs", "-test", "-e", "/user/ann/failed/_SUCCESS")
         self.assertIn("Permission denied", self.jar(JAR, "/lines", "/user/ann/of-bob", user="bob", code=1).stderr)
 
+    def test_the_native_library_is_looked_for_beside_the_jars(self):
+        variables = {"TUSK_JAVA_CLASS_PATH": f"/opt/h/share/hadoop/common/*:{client_libraries()}", "JAVA_LIBRARY_PATH": "/own"}
+        done = self.cluster.expect("tusk", "java", "-XshowSettings:properties", "-version", env=variables)
+        self.assertRegex(done.stderr, r"java.library.path = /own\s+/opt/h/lib/native\n")
+
     def test_what_is_missing_is_named(self):
         self.assertIn("java.class_path", self.jar(JAR, env={"TUSK_JAVA_CLASS_PATH": "/none/*"}, code=1).stderr)
         self.assertIn("install Java", self.jar(JAR, env={"JAVA_HOME": "/none"}, code=1).stderr)
