@@ -120,6 +120,16 @@ grpc::Status AdminService::ModifyColumnFamilies(grpc::ServerContext* call, const
   }());
 }
 
+grpc::Status AdminService::CompactRows(grpc::ServerContext* call, const admin::CompactRowsRequest* request,
+                                       google::protobuf::Empty*) {
+  return ToGrpc([&]() -> Status {
+    TUSK_ASSIGN(const auto table, AuthorizeTable(router_, *call, request->name(), Permission::kAdmin));
+    const KeyRange rows{request->start(), request->end()};
+    if (rows.empty()) return InvalidArgument("the rows end before they start");
+    return router_.Compact(*table, rows, request->is_major(), [call] { return call->IsCancelled(); });
+  }());
+}
+
 grpc::Status AdminService::DropRowRange(grpc::ServerContext* call, const admin::DropRowRangeRequest* request,
                                         google::protobuf::Empty*) {
   return ToGrpc([&]() -> Status {

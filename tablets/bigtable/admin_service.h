@@ -25,6 +25,8 @@ class AdminService final : public admin::BigtableTableAdmin::Service {
                            google::protobuf::Empty* reply) override;
   grpc::Status ModifyColumnFamilies(grpc::ServerContext* call, const admin::ModifyColumnFamiliesRequest* request,
                                     admin::Table* reply) override;
+  grpc::Status CompactRows(grpc::ServerContext* call, const admin::CompactRowsRequest* request,
+                           google::protobuf::Empty*) override;
   grpc::Status DropRowRange(grpc::ServerContext* call, const admin::DropRowRangeRequest* request,
                             google::protobuf::Empty* reply) override;
   grpc::Status GenerateConsistencyToken(grpc::ServerContext* call, const admin::GenerateConsistencyTokenRequest* request,

@@ -35,6 +35,7 @@ constexpr std::string_view kMethodsForUsers[] = {
     "/google.bigtable.admin.v2.BigtableTableAdmin/DeleteTable",
     "/google.bigtable.admin.v2.BigtableTableAdmin/UndeleteTable",
     "/google.bigtable.admin.v2.BigtableTableAdmin/PurgeTable",
+    "/google.bigtable.admin.v2.BigtableTableAdmin/CompactRows",
     "/google.bigtable.admin.v2.BigtableTableAdmin/ModifyColumnFamilies",
     "/google.bigtable.admin.v2.BigtableTableAdmin/DropRowRange",
     "/google.bigtable.admin.v2.BigtableTableAdmin/GenerateConsistencyToken",

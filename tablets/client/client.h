@@ -70,6 +70,8 @@ class Client {
   // Deletes the rows whose keys begin with the prefix, which must not be empty.
   Status DropPrefix(const std::string& table, const std::string& prefix) const;
   Status Truncate(const std::string& table) const;
+  // Merges the files of these rows' tablets. A major compaction also rewrites those that need no merging.
+  Status Compact(const std::string& table, const KeyRange& rows, bool is_major) const;
   Status DeleteTable(const std::string& table) const;
   // These bring back the last deleted table of that name, or delete it for good.
   Status UndeleteTable(const std::string& table) const;

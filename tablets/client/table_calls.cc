@@ -78,6 +78,19 @@ Status Client::Truncate(const std::string& table) const {
   return CallAdmin(*this, Retry::kIdempotent, &AdminStub::DropRowRange, request).status();
 }
 
+Status Client::Compact(const std::string& table, const KeyRange& rows, bool is_major) const {
+  admin::CompactRowsRequest request;
+  request.set_name(FullTableName(table));
+  request.set_start(rows.start);
+  request.set_end(rows.end);
+  request.set_is_major(is_major);
+  return Call(Retry::kIdempotent, [&](const std::shared_ptr<grpc::Channel>& channel, grpc::ClientContext* call) {
+    google::protobuf::Empty reply;
+    call->set_deadline(std::chrono::system_clock::now() + std::chrono::hours(1));
+    return admin::BigtableTableAdmin::NewStub(channel)->CompactRows(call, request, &reply);
+  });
+}
+
 Status Client::DeleteTable(const std::string& table) const {
   admin::DeleteTableRequest request;
   request.set_name(FullTableName(table));

@@ -35,7 +35,7 @@ ThriftValue DescribeRegion(const Table& table, const TabletLocation& tablet) {
 Result<ThriftValue> CompactTableOrRegion(Session& session, const std::string& name, bool is_major) {
   TUSK_ASSIGN(const auto table, session.FindEnabledTable(name.substr(0, name.find(','))));
   KeyRange rows;
-  if (name != table->name()) {
+  if (name.find(',') != std::string::npos) {
     TUSK_ASSIGN(const std::vector<TabletLocation> tablets, session.tables.Locate(*table));
     const auto named = std::ranges::find(tablets, name, [&](const TabletLocation& tablet) { return RegionName(*table, tablet); });
     if (named == tablets.end()) return NotFound("there is no region " + QuoteKey(name) + "; getTableRegions lists them");
@@ -54,7 +54,7 @@ Status CheckDisabled(const Table& table) {
 
 Result<ThriftValue> CreateTable(Session& session, const ThriftValue& arguments) {
   TUSK_ASSIGN(const admin::Table definition, ToTableDefinition(arguments["columnFamilies"]));
-  TUSK_TRY(session.tables.Create(arguments["tableName"].bytes, definition, {}));
+  TUSK_TRY(session.tables.Create(WithoutDefaultNamespace(arguments["tableName"].bytes), definition, {}));
   return ThriftValue();
 }
 

@@ -126,7 +126,7 @@ Result<ThriftValue> RunCall(Session& session, const Call& call, Result<ThriftVal
 
 // Programs look for the names of Java's exceptions in the messages.
 Result<std::shared_ptr<const Table>> Session::FindTable(const std::string& name) {
-  Result<std::shared_ptr<const Table>> table = router.FindTable(name);
+  Result<std::shared_ptr<const Table>> table = router.FindTable(WithoutDefaultNamespace(name));
   if (table.status().code() == Code::kNotFound) return table.status().WithContext("TableNotFoundException");
   return table;
 }

@@ -16,6 +16,12 @@
 
 namespace tusk::tablets::hbase {
 
+// HBase's table default:NAME is the table NAME.
+inline std::string WithoutDefaultNamespace(const std::string& name) {
+  constexpr std::string_view kPrefix = "default:";
+  return name.substr(name.starts_with(kPrefix) ? kPrefix.size() : 0);
+}
+
 // What the calls of one connection work with.
 struct Session {
   Router& router;

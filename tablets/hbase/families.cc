@@ -4,32 +4,34 @@
 #include <map>
 
 #include "common/base/try.h"
+#include "common/text/ascii.h"
 #include "tablets/model/key_range.h"
 
 namespace tusk::tablets::hbase {
 namespace {
 
-// This is how all table files are written.
-constexpr std::string_view kCompression = "LZ4", kBloomFilter = "ROW";
 constexpr int64_t kForever = INT32_MAX;
 
 // Clients send NONE for an option that their user has not given.
-Status CheckStorageOption(const ThriftValue& option, std::string_view actual) {
-  std::string given = option.bytes;
-  for (char& letter : given) letter = static_cast<char>(std::toupper(static_cast<unsigned char>(letter)));
-  if (!option.exists() || given == "NONE" || given == actual) return OkStatus();
-  return InvalidArgument(std::string(option.name) + " " + QuoteKey(option.bytes) + " is not supported; leave it out, or use " +
-                         std::string(actual));
+std::string StorageOptionOf(const ThriftValue& option, const char* fallback) {
+  const std::string given = text::ToUpper(option.bytes);
+  return !option.exists() || given == "NONE" ? fallback : given;
 }
 
 Result<admin::ColumnFamily> ToFamily(const ThriftValue& descriptor) {
   constexpr int64_t kDefaultVersions = 3;
-  TUSK_TRY(CheckStorageOption(descriptor["compression"], kCompression));
-  TUSK_TRY(CheckStorageOption(descriptor["bloomFilterType"], kBloomFilter));
-  for (const char* option : {"inMemory", "bloomFilterVectorSize", "bloomFilterNbHashes"}) {
+  const std::string codec = StorageOptionOf(descriptor["compression"], "LZ4"),
+                    bloom = StorageOptionOf(descriptor["bloomFilterType"], "ROW");
+  auto compression = admin::ColumnFamily::LZ4;
+  if (!admin::ColumnFamily::Compression_Parse(codec, &compression))
+    return InvalidArgument("compression " + QuoteKey(codec) + " is not supported; use LZ4, SNAPPY, GZ or ZSTD");
+  if (bloom != "ROW" && bloom != "ROWCOL")
+    return InvalidArgument("bloomFilterType " + QuoteKey(bloom) + " is not supported; use ROW");
+  for (const char* option : {"bloomFilterVectorSize", "bloomFilterNbHashes"}) {
     if (descriptor[option].number != 0) return InvalidArgument(std::string(option) + " is not supported; leave it out");
   }
   admin::ColumnFamily family;
+  family.set_compression(compression);
   admin::GcRule* versions = family.mutable_gc_rule();
   if (const int64_t seconds = descriptor["timeToLive"].number; seconds > 0 && seconds != kForever) {
     admin::GcRule::Rules& either = *family.mutable_gc_rule()->mutable_union_();
@@ -47,15 +49,15 @@ void FindLimits(const admin::GcRule& rule, int64_t* versions, int64_t* seconds) 
   for (const admin::GcRule& part : rule.union_().rules()) FindLimits(part, versions, seconds);
 }
 
-ThriftValue DescribeFamily(const std::string& name, const admin::GcRule& rule) {
+ThriftValue DescribeFamily(const Table& table, const std::string& name, const admin::GcRule& rule) {
   int64_t versions = kForever, seconds = kForever;
   FindLimits(rule, &versions, &seconds);
   ThriftValue descriptor = ThriftValue::Struct();
   descriptor.Set(1, ThriftValue::Binary(name));
   descriptor.Set(2, ThriftValue::Number(ThriftType::kI32, versions));
-  descriptor.Set(3, ThriftValue::Binary(kCompression));
+  descriptor.Set(3, ThriftValue::Binary(admin::ColumnFamily::Compression_Name(table.compression())));
   descriptor.Set(4, ThriftValue::Number(ThriftType::kBool, 0));
-  descriptor.Set(5, ThriftValue::Binary(kBloomFilter));
+  descriptor.Set(5, ThriftValue::Binary("ROW"));
   descriptor.Set(8, ThriftValue::Number(ThriftType::kBool, 1));
   descriptor.Set(9, ThriftValue::Number(ThriftType::kI32, seconds));
   return descriptor;
@@ -84,7 +86,7 @@ ThriftValue DescribeFamilies(const Table& table) {
   ThriftValue families = ThriftValue::Map(ThriftType::kBinary, ThriftType::kStruct);
   for (const auto& [name, rule] : sorted) {
     families.parts.push_back(ThriftValue::Binary(name));
-    families.parts.push_back(DescribeFamily(name, *rule));
+    families.parts.push_back(DescribeFamily(table, name, *rule));
   }
   return families;
 }

@@ -111,27 +111,17 @@ class FilterCompiler {
   const Table& table_;
 };
 
-// A limit of versions holds for the input too if all filters before it keep or drop whole columns.
-uint64_t VersionsNeeded(const bt::RowFilter& filter) {
-  if (filter.has_cells_per_column_limit_filter()) return static_cast<uint64_t>(filter.cells_per_column_limit_filter());
-  for (const bt::RowFilter& part : filter.chain().filters()) {
-    if (!part.has_family_name_regex_filter() && !part.has_column_qualifier_regex_filter() && !part.has_column_range_filter() &&
-        !part.has_row_key_regex_filter()) {
-      return VersionsNeeded(part);
-    }
-  }
-  return UINT64_MAX;
-}
-
 }  // namespace
 
-Result<RowFilter> RowFilter::Compile(const bt::RowFilter& filter, const Table& table, uint64_t seed) {
-  if (const size_t bytes = filter.ByteSizeLong(); bytes > kMaxFilterBytes) {
-    return InvalidArgument("the filter has " + std::to_string(bytes) + " bytes, and the limit is 20480; use a shorter one");
+Result<RowFilter> RowFilter::Compile(const bt::RowFilter& filter, const Table& table, uint64_t seed, size_t max_bytes) {
+  if (const size_t bytes = filter.ByteSizeLong(); bytes > max_bytes) {
+    return InvalidArgument("the filter has " + std::to_string(bytes) + " bytes, and the limit is " + std::to_string(max_bytes) +
+                           "; use a shorter one");
   }
   auto root = std::make_unique<FilterNode>();
   TUSK_TRY(FilterCompiler(table).Compile(filter, 0, false, root.get()));
-  return RowFilter(std::move(root), VersionsNeeded(filter), seed);
+  ReadPlan plan = PlanRead(*root, table);
+  return RowFilter(std::move(root), std::move(plan), seed);
 }
 
 }  // namespace tusk::tablets

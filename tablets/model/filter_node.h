@@ -19,6 +19,11 @@ struct FilterNode {
   std::unique_ptr<RE2> regex;
   // The parts of a chain or interleave. A condition has three: the predicate, and the filters for true and false.
   std::vector<FilterNode> parts;
+
+  bool Matches(std::string_view bytes) const {
+    if (exact_name) return bytes == *exact_name;
+    return RE2::FullMatch(re2::StringPiece(bytes.data(), bytes.size()), *regex);
+  }
 };
 
 }  // namespace tusk::tablets

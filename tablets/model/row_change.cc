@@ -79,7 +79,11 @@ Status CheckRowChange(const wire::RowChange& change, const Table& table) {
     if (rule.rule_case() == bt::ReadModifyWriteRule::RULE_NOT_SET) return InvalidArgument("a rule must append or increment");
     TUSK_TRY(CheckColumn(table, rule.family_name(), rule.column_qualifier(), false));
   }
-  return change.is_conditional() ? RowFilter::Compile(change.predicate(), table, 0).status() : OkStatus();
+  return change.is_conditional() ? CompilePredicate(change, table, 0).status() : OkStatus();
+}
+
+Result<RowFilter> CompilePredicate(const wire::RowChange& change, const Table& table, uint64_t seed) {
+  return RowFilter::Compile(change.predicate(), table, seed, change.has_long_predicate() ? kMaxRequestBytes : kMaxFilterBytes);
 }
 
 int64_t TimestampOf(const bt::Mutation& mutation, const Table& table, int64_t now_us) {

@@ -6,6 +6,7 @@
 #include <cstdint>
 
 #include "common/base/result.h"
+#include "tablets/model/row_filter.h"
 #include "tablets/model/row_page.h"
 #include "tablets/model/table.h"
 
@@ -15,6 +16,7 @@ Status CheckRowKey(std::string_view key);
 // Whether a SetCell can write this cell.
 Status CheckCell(const Cell& cell, const Table& table);
 Status CheckRowChange(const wire::RowChange& change, const Table& table);
+Result<RowFilter> CompilePredicate(const wire::RowChange& change, const Table& table, uint64_t seed);
 
 // Returns the timestamp with which a SetCell, AddToCell or MergeToCell is stored.
 int64_t TimestampOf(const bt::Mutation& mutation, const Table& table, int64_t now_us);

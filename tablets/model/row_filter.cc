@@ -9,11 +9,6 @@
 namespace tusk::tablets {
 namespace {
 
-bool Matches(const FilterNode& node, std::string_view bytes) {
-  if (node.exact_name) return bytes == *node.exact_name;
-  return RE2::FullMatch(re2::StringPiece(bytes.data(), bytes.size()), *node.regex);
-}
-
 bool InRange(const bt::ColumnRange& range, std::string_view qualifier) {
   return (range.has_start_qualifier_open() ? qualifier > range.start_qualifier_open()
                                            : qualifier >= range.start_qualifier_closed()) &&
@@ -31,9 +26,9 @@ bool InRange(const bt::ValueRange& range, std::string_view value) {
 bool Passes(const FilterNode& node, const Cell& cell) {
   const bt::RowFilter& filter = *node.filter;
   switch (filter.filter_case()) {
-    case bt::RowFilter::kFamilyNameRegexFilter: return Matches(node, cell.family);
-    case bt::RowFilter::kColumnQualifierRegexFilter: return Matches(node, cell.qualifier);
-    case bt::RowFilter::kValueRegexFilter: return Matches(node, cell.value);
+    case bt::RowFilter::kFamilyNameRegexFilter: return node.Matches(cell.family);
+    case bt::RowFilter::kColumnQualifierRegexFilter: return node.Matches(cell.qualifier);
+    case bt::RowFilter::kValueRegexFilter: return node.Matches(cell.value);
     case bt::RowFilter::kColumnRangeFilter:
       return cell.family == filter.column_range_filter().family_name() && InRange(filter.column_range_filter(), cell.qualifier);
     case bt::RowFilter::kTimestampRangeFilter: return InTimestampRange(filter.timestamp_range_filter(), cell.timestamp);
@@ -96,7 +91,7 @@ struct FilterRun {
       case bt::RowFilter::kInterleave: return ApplyInterleave(node, cells);
       case bt::RowFilter::kCondition: return ApplyCondition(node, cells);
       case bt::RowFilter::kSink: Append(*cells, &sunk); return cells->clear();
-      case bt::RowFilter::kRowKeyRegexFilter: return cells->resize(Matches(node, key) ? cells->size() : 0);
+      case bt::RowFilter::kRowKeyRegexFilter: return cells->resize(node.Matches(key) ? cells->size() : 0);
       case bt::RowFilter::kRowSampleFilter: return cells->resize(random.Unit() < filter.row_sample_filter() ? cells->size() : 0);
       case bt::RowFilter::kCellsPerRowOffsetFilter:
         cells->erase(cells->begin(), cells->begin() + static_cast<ptrdiff_t>(at_most(filter.cells_per_row_offset_filter())));
@@ -118,8 +113,8 @@ struct FilterRun {
 
 }  // namespace
 
-RowFilter::RowFilter(std::unique_ptr<FilterNode> root, uint64_t versions_needed, uint64_t seed)
-    : root_(std::move(root)), versions_needed_(versions_needed), random_(seed) {}
+RowFilter::RowFilter(std::unique_ptr<FilterNode> root, ReadPlan plan, uint64_t seed)
+    : root_(std::move(root)), plan_(std::move(plan)), random_(seed) {}
 RowFilter::RowFilter(RowFilter&&) noexcept = default;
 RowFilter::~RowFilter() = default;
 

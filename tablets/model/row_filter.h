@@ -9,6 +9,8 @@
 
 #include "common/base/random.h"
 #include "common/base/result.h"
+#include "tablets/model/limits.h"
+#include "tablets/model/read_plan.h"
 #include "tablets/model/row_page.h"
 #include "tablets/model/table.h"
 
@@ -19,20 +21,20 @@ struct FilterNode;
 class RowFilter {
  public:
   // `filter` must outlive the result, and the cells that it labels. `seed` is for row samples.
-  static Result<RowFilter> Compile(const bt::RowFilter& filter, const Table& table, uint64_t seed);
+  static Result<RowFilter> Compile(const bt::RowFilter& filter, const Table& table, uint64_t seed,
+                                   size_t max_bytes = kMaxFilterBytes);
   RowFilter(RowFilter&&) noexcept;
   ~RowFilter();
 
   // Replaces the cells with those that pass. It fails if interleaved filters multiply them beyond all bounds.
   Status Apply(RowView* row);
-  // The result does not depend on versions of a column beyond this number, so they need not be read.
-  uint64_t versions_needed() const { return versions_needed_; }
+  const ReadPlan& plan() const { return plan_; }
 
  private:
-  RowFilter(std::unique_ptr<FilterNode> root, uint64_t versions_needed, uint64_t seed);
+  RowFilter(std::unique_ptr<FilterNode> root, ReadPlan plan, uint64_t seed);
 
   std::unique_ptr<FilterNode> root_;
-  uint64_t versions_needed_;
+  ReadPlan plan_;
   Random random_;
 };
 

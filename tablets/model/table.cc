@@ -116,6 +116,12 @@ Table::Table(std::string id, wire::TableRecord record) : id_(std::move(id)), rec
   }
 }
 
+admin::ColumnFamily::Compression Table::compression() const {
+  auto densest = admin::ColumnFamily::LZ4;
+  for (const auto& [name, family] : record_.families()) densest = std::max(densest, family.definition().compression());
+  return densest;
+}
+
 Status Table::CheckEnabled() const {
   if (!record_.is_disabled()) return OkStatus();
   return FailedPrecondition("table " + name() + " is disabled; enable it with enableTable of HBase's Thrift API");

@@ -34,6 +34,7 @@ class Table {
   const wire::TableRecord& record() const { return record_; }
   // The timestamps of cells are multiples of this number of microseconds.
   int64_t granularity() const { return record_.has_microseconds() ? 1 : 1000; }
+  admin::ColumnFamily::Compression compression() const;
 
   // Fails if the table is disabled, so that its rows may be neither read nor changed.
   Status CheckEnabled() const;

@@ -72,8 +72,11 @@ Status Peers::Call(const std::string& server, Start start, wire::TabletReply* re
 }
 
 Status Peers::Execute(const std::string& server, const wire::TabletRequest& request, wire::TabletReply* reply) {
-  return Call(
-      server, [&](auto& stub, auto* call, auto* queue) { return stub.AsyncExecute(call, request, queue); }, reply);
+  const auto start = [&](auto& stub, auto* call, auto* queue) {
+    if (request.has_compact()) call->set_deadline(std::chrono::system_clock::now() + std::chrono::hours(1));
+    return stub.AsyncExecute(call, request, queue);
+  };
+  return Call(server, start, reply);
 }
 
 Status Peers::Refresh(const std::string& server) {

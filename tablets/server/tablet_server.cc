@@ -21,18 +21,35 @@ using std::chrono::milliseconds;
 constexpr milliseconds kSessionTimeout{4000};
 
 // Runs `step` with pauses between until it is stopped. An error is logged when it differs from the one before.
-std::jthread Repeat(const char* what, milliseconds pause, std::function<Status()> step) {
+std::jthread Repeat(const char* what, milliseconds pause, std::function<Status(const std::stop_token&)> step) {
   return std::jthread([what, pause, step = std::move(step)](const std::stop_token& stop) {
     std::mutex mutex;
     std::unique_lock lock(mutex);
     std::condition_variable_any never_notified;
     for (Status before; !stop.stop_requested();) {
-      const Status done = step();
+      const Status done = step(stop);
       LOG_IF(WARNING, !done.ok() && done != before) << "cannot " << what << ", and will try again: " << done;
       before = done;
       never_notified.wait_for(lock, stop, done.ok() ? pause : std::max(pause, milliseconds(100)), [] { return false; });
     }
   });
+}
+
+std::jthread Repeat(const char* what, milliseconds pause, std::function<Status()> step) {
+  return Repeat(what, pause, [step = std::move(step)](const std::stop_token&) { return step(); });
+}
+
+Status ReclaimSpace(const OpenTablets& tablets, const std::stop_token& stop) {
+  std::vector<std::string> ids;
+  for (const OpenTablet& open : tablets.All()) ids.push_back(open.id);
+  Status first_error;
+  for (const std::string& id : ids) {
+    // Only one is held at a time, so that those which move away meanwhile are closed.
+    const Result<OpenTablet> open = tablets.Find(id);
+    const Status done = open.ok() ? open->tablet->Reclaim(stop) : OkStatus();
+    if (first_error.ok()) first_error = done.WithContext("tablet " + id);
+  }
+  return first_error;
 }
 
 void StopAll(std::vector<std::jthread>* threads) {
@@ -100,6 +117,8 @@ Status TabletServer::Start() {
     TUSK_TRY(admin_.PurgeExpired());
     return CollectGarbage(context_, snapshots_.leases);
   }));
+  reclaim_thread_ = Repeat("compact the tablets", milliseconds(5000),
+                           [this](const std::stop_token& stop) { return ReclaimSpace(open_, stop); });
   working_threads_.push_back(Repeat("apply the quotas", milliseconds(4000), [this] { return open_.ApplyQuotas(); }));
   LOG(INFO) << "tablet server " << context_.id() << " serves at " << record_.address();
   return OkStatus();
@@ -128,6 +147,8 @@ Status TabletServer::UpdateGauges() {
 }
 
 void TabletServer::ReleaseTablets() {
+  // It may wait for other compactions, which must not delay the handover.
+  reclaim_thread_.request_stop();
   record_.set_is_stopping(true);
   Status released = catalog_.UpdateServer(record_);
   // Writes that wait for a failing log would keep every checkpoint waiting.
@@ -142,6 +163,7 @@ void TabletServer::Stop() {
   log_.Stop();
   StopAll(&working_threads_);
   StopAll(&serving_threads_);
+  reclaim_thread_ = {};
 }
 
 Status TabletServer::Ready() const {

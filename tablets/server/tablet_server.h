@@ -69,7 +69,7 @@ class TabletServer {
   // The first are needed for as long as requests are served. The second change tablets and delete files.
   std::vector<std::jthread> serving_threads_, working_threads_;
   // It outlasts Stop, because calls that wait for held writes must end before gRPC can stop.
-  std::jthread snapshot_thread_;
+  std::jthread snapshot_thread_, reclaim_thread_;
 };
 
 }  // namespace tusk::tablets

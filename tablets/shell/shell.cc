@@ -1,9 +1,12 @@
 #include "tablets/shell/shell.h"
 
+#include <unistd.h>
+
 #include <iostream>
 #include <map>
 #include <set>
 
+#include "common/base/byte_codec.h"
 #include "common/base/try.h"
 #include "common/cli/exit_code.h"
 #include "tablets/client/client.h"
@@ -34,6 +37,29 @@ std::string DescribeRule(const admin::GcRule& rule) {
     text += (text.empty() ? "" : rule.has_union_() ? " or " : " and ") + DescribeRule(part);
   }
   return text.empty() ? "never" : "(" + text + ")";
+}
+
+// Replaces the limits that the flags have, and keeps the others.
+Result<admin::GcRule> AlteredRule(const admin::GcRule& rule, const ShellFlags& flags) {
+  std::vector<admin::GcRule> parts(rule.union_().rules().begin(), rule.union_().rules().end());
+  if (!rule.has_union_() && rule.rule_case() != admin::GcRule::RULE_NOT_SET) parts.push_back(rule);
+  admin::GcRule either;
+  admin::GcRule::Rules& limits = *either.mutable_union_();
+  if (flags.has_versions) limits.add_rules()->set_max_num_versions(flags.versions);
+  for (const admin::GcRule& part : parts) {
+    if (flags.has_versions && flags.has_ttl) break;
+    if (!part.has_max_num_versions() && !part.has_max_age())
+      return InvalidArgument("cannot change a part of the rule " + DescribeRule(rule) +
+                             "; replace it with both --versions and --ttl");
+    if (!(part.has_max_age() ? flags.has_ttl : flags.has_versions)) *limits.add_rules() = part;
+  }
+  if (flags.ttl_seconds > 0) limits.add_rules()->mutable_max_age()->set_seconds(flags.ttl_seconds);
+  return limits.rules().empty() ? admin::GcRule() : limits.rules_size() == 1 ? limits.rules(0) : either;
+}
+
+Result<admin::GcRule> RuleOfNewFamily(ShellFlags flags) {
+  flags.has_versions = true;
+  return AlteredRule({}, flags);
 }
 
 ScanOptions ToScanOptions(const ShellFlags& flags) {
@@ -72,6 +98,11 @@ class TabletShell {
     const std::string& verb = flags_.verb;
     if (verb == "list") return List();
     if (verb == "create") return Create();
+    if (verb == "alter") return Alter();
+    if (verb == "exists") return PrintExists();
+    if (verb == "compact" || verb == "major_compact") return Compact();
+    if (verb == "delete") return DeleteVersion();
+    if (verb == "get_counter") return PrintCounter();
     if (verb == "describe") return Describe();
     if (verb == "drop") return client_.DeleteTable(flags_.table);
     if (verb == "undrop") return client_.UndeleteTable(flags_.table);
@@ -92,15 +123,70 @@ class TabletShell {
   }
 
   Status Create() {
-    admin::GcRule versions, either;
-    versions.set_max_num_versions(flags_.versions);
-    *either.mutable_union_()->add_rules() = versions;
-    either.mutable_union_()->add_rules()->mutable_max_age()->set_seconds(flags_.ttl_seconds);
+    TUSK_ASSIGN(const admin::GcRule rule, RuleOfNewFamily(flags_));
     admin::Table schema;
-    for (const std::string& family : flags_.columns) {
-      *(*schema.mutable_column_families())[family].mutable_gc_rule() = flags_.ttl_seconds > 0 ? either : versions;
-    }
+    for (const std::string& family : flags_.columns) *(*schema.mutable_column_families())[family].mutable_gc_rule() = rule;
     return client_.CreateTable(flags_.table, schema, flags_.splits);
+  }
+
+  Status Alter() {
+    TUSK_ASSIGN(const admin::Table schema, client_.GetTable(flags_.table));
+    std::vector<admin::ModifyColumnFamiliesRequest::Modification> changes;
+    for (const std::string& name : flags_.columns) {
+      auto& change = changes.emplace_back();
+      change.set_id(name);
+      const auto family = schema.column_families().find(name);
+      if (flags_.deletes_families) {
+        change.set_drop(true);
+      } else if (family == schema.column_families().end()) {
+        TUSK_ASSIGN(*change.mutable_create()->mutable_gc_rule(), RuleOfNewFamily(flags_));
+      } else {
+        TUSK_ASSIGN(*change.mutable_update()->mutable_gc_rule(), AlteredRule(family->second.gc_rule(), flags_));
+      }
+    }
+    return client_.ModifyFamilies(flags_.table, changes);
+  }
+
+  Status PrintExists() {
+    const Status found = client_.GetTable(flags_.table).status();
+    if (found.code() != Code::kNotFound) TUSK_TRY(found);
+    std::cout << (found.ok() ? "true\n" : "false\n");
+    return OkStatus();
+  }
+
+  Status Compact() {
+    TUSK_ASSIGN(const std::vector<Client::TabletRange> tablets, client_.ListTablets(flags_.table));
+    for (size_t i = 0; i < tablets.size(); ++i) {
+      if (::isatty(STDERR_FILENO) != 0) std::cerr << "compacting tablet " << i + 1 << " of " << tablets.size() << '\n';
+      TUSK_TRY(client_.Compact(flags_.table, tablets[i].range, flags_.verb == "major_compact"));
+    }
+    return OkStatus();
+  }
+
+  Status DeleteVersion() {
+    int64_t timestamp_us = flags_.timestamp_us;
+    if (timestamp_us < 0) {
+      TUSK_ASSIGN(const std::optional<Row> row, client_.Get(flags_.table, flags_.row, ToScanOptions(flags_).filter));
+      if (!row) return OkStatus();
+      timestamp_us = row->cells.at(0).timestamp_us;
+    }
+    TUSK_ASSIGN(const admin::Table schema, client_.GetTable(flags_.table));
+    const int64_t step_us = schema.granularity() == admin::Table::MICROS ? 1 : 1000;
+    const ColumnName column(flags_.columns.at(0));
+    bt::Mutation deletion = DeleteColumn(column.family, column.qualifier.value_or(""));
+    bt::TimestampRange& range = *deletion.mutable_delete_from_column()->mutable_time_range();
+    range.set_start_timestamp_micros(timestamp_us);
+    if (timestamp_us <= INT64_MAX - step_us) range.set_end_timestamp_micros(timestamp_us + step_us);
+    return client_.Mutate(flags_.table, flags_.row, {deletion});
+  }
+
+  Status PrintCounter() {
+    TUSK_ASSIGN(const std::optional<Row> row, client_.Get(flags_.table, flags_.row, ToScanOptions(flags_).filter));
+    const std::string bytes = row ? row->cells.at(0).value : std::string(sizeof(int64_t), '\0');
+    if (bytes.size() != sizeof(int64_t))
+      return InvalidArgument("the value has " + std::to_string(bytes.size()) + " bytes, and a counter has 8; read it with get");
+    std::cout << static_cast<int64_t>(BigEndian(bytes)) << '\n';
+    return OkStatus();
   }
 
   Status Describe() {

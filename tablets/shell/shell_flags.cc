@@ -37,6 +37,21 @@ void AddShellVerbs(CLI::App& app, ShellFlags* flags) {
   add_versions(create, "How many versions of each column are kept; default: 1");
   create.add_option("--ttl", flags->ttl_seconds, "Seconds after which a cell expires")->check(CLI::Range(int64_t{1}, INT64_MAX));
   create.add_option("--split", flags->splits, "A row at which a tablet begins; may be repeated")->allow_extra_args(false);
+  CLI::App& alter = verb("alter", "Adds, changes or deletes column families", "users visits --ttl 86400");
+  alter.add_option("FAMILY", flags->columns, "A family that is added if it is missing")->required();
+  add_versions(alter, "How many versions of each column are kept; default: as before, or 1");
+  alter.add_option("--ttl", flags->ttl_seconds, "Seconds after which a cell expires, or 0 for never; default: as before")
+      ->check(CLI::Range(int64_t{0}, INT64_MAX));
+  alter.add_flag("--delete", flags->deletes_families, "Deletes the families with their cells for good")
+      ->excludes("--versions")
+      ->excludes("--ttl");
+  alter.callback([&alter, flags] {
+    flags->has_versions = alter.count("--versions") > 0;
+    flags->has_ttl = alter.count("--ttl") > 0;
+  });
+  verb("exists", "Prints true or false", "users");
+  verb("compact", "Merges the table's files, and waits for that", "users");
+  verb("major_compact", "Rewrites all files without their deleted and expired cells, and waits for that", "users");
   verb("describe", "The column families and their garbage collection rules", "users");
   verb("drop", "Deletes a table; it can be brought back for as long as undo.keep says", "users");
   verb("undrop", "Brings back the last dropped table of this name", "users");
@@ -62,6 +77,11 @@ void AddShellVerbs(CLI::App& app, ShellFlags* flags) {
   CLI::App& increment = row_verb("incr", "Adds to a counter, and prints the sum", "users ann visits:count 5");
   add_column(increment);
   increment.add_option("AMOUNT", flags->amount, "Default: 1");
+  add_column(row_verb("get_counter", "Prints a counter, which is 0 if it is missing", "users ann visits:count"));
+  CLI::App& removal = row_verb("delete", "Deletes one version of a column", "users ann profile:city");
+  add_column(removal);
+  removal.add_option("--timestamp", flags->timestamp_us, "That of the version; default: the newest")
+      ->check(CLI::Range(int64_t{0}, INT64_MAX));
   row_verb("deleteall", "Deletes a row, or all versions of some of its columns", "users ann profile:city")
       .add_option("COLUMN", flags->columns, "FAMILY:QUALIFIER, or a whole family");
 

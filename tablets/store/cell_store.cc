@@ -19,6 +19,7 @@
 #include "tablets/model/cell_key.h"
 #include "tablets/model/limits.h"
 #include "tablets/store/checked_iterator.h"
+#include "tablets/store/file_summary.h"
 #include "tablets/store/rocksdb_status.h"
 #include "tablets/store/write_refusal.h"
 
@@ -67,6 +68,7 @@ rocksdb::Options SharedOptions(size_t cache_bytes, size_t write_buffer_bytes) {
   rocksdb::Options options;
   options.table_factory.reset(rocksdb::NewBlockBasedTableFactory(table));
   options.prefix_extractor = std::make_shared<RowTransform>();
+  options.table_properties_collector_factories.push_back(NewFileSummarizer());
   options.write_buffer_manager = std::make_shared<rocksdb::WriteBufferManager>(write_buffer_bytes);
   options.info_log = std::make_shared<ErrorLogger>();
   options.compression = rocksdb::kLZ4Compression;
@@ -88,6 +90,15 @@ rocksdb::Options SharedOptions(size_t cache_bytes, size_t write_buffer_bytes) {
   rocksdb::Env::Default()->IncBackgroundThreadsIfNeeded(threads, rocksdb::Env::HIGH);
   rocksdb::Env::Default()->IncBackgroundThreadsIfNeeded(threads, rocksdb::Env::LOW);
   return options;
+}
+
+rocksdb::CompressionType CodecOfFiles(const Table& table) {
+  switch (table.compression()) {
+    case admin::ColumnFamily::SNAPPY: return rocksdb::kSnappyCompression;
+    case admin::ColumnFamily::GZ: return rocksdb::kZlibCompression;
+    case admin::ColumnFamily::ZSTD: return rocksdb::kZSTD;
+    default: return rocksdb::kLZ4Compression;
+  }
 }
 
 // When RocksDB 7.8 recovers from a background error, it enables the deletion of files, whoever has disabled it.
@@ -134,6 +145,7 @@ Result<std::unique_ptr<CellStore>> CellStore::Open(StoreResources& resources, co
   rocksdb::Options options = resources.options;
   options.env = store->env_.get();
   options.compaction_filter_factory = store->garbage_;
+  if (const auto schema = store->table()) options.compression = CodecOfFiles(*schema);
   options.create_if_missing = checkpoint.manifest_name().empty();
   rocksdb::DB* database = nullptr;
   TUSK_TRY(ToStatus(rocksdb::DB::Open(options, TabletFiles::kDatabase, &database)));
@@ -164,9 +176,11 @@ Status CellStore::Apply(rocksdb::WriteBatch* batch) {
   return ToStatus(database_->Write(options, batch));
 }
 
+// RocksDB repeats a failed flush by itself, and each further one would add a memtable.
+Status CellStore::CheckFlushable() const { return UnflushedMemtables(*database_) > 0 ? files_->write_problem() : OkStatus(); }
+
 Status CellStore::Flush() {
-  // RocksDB repeats a failed flush by itself, and each further one would add a memtable.
-  if (UnflushedMemtables(*database_) > 0) TUSK_TRY(files_->write_problem());
+  TUSK_TRY(CheckFlushable());
   rocksdb::FlushOptions options;
   options.allow_write_stall = true;
   return ToStatus(database_->Flush(options));
@@ -211,7 +225,13 @@ void CellStore::RaiseServerTime(int64_t time_us) {
 
 uint64_t CellStore::Bytes(const KeyRange& range) const {
   const auto [first, last] = KeyBounds(range);
-  const rocksdb::Range keys(first, last);
+  return BytesBetween(first, last);
+}
+
+uint64_t CellStore::OwnBytes(const KeyRange& range) const { return Bytes(range) + BytesBetween("", RowPrefix("")); }
+
+uint64_t CellStore::BytesBetween(const std::string& first_key, const std::string& last_key) const {
+  const rocksdb::Range keys(first_key, last_key);
   rocksdb::SizeApproximationOptions options;
   options.include_memtables = true;
   uint64_t bytes = 0;

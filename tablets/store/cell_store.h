@@ -12,9 +12,11 @@
 #include <atomic>
 #include <memory>
 #include <optional>
+#include <stop_token>
 #include <string>
 
 #include "common/base/clock.h"
+#include "tablets/store/compaction_plan.h"
 #include "tablets/store/garbage_filter.h"
 #include "tablets/store/tablet_files.h"
 
@@ -48,6 +50,10 @@ class CellStore {
   Status Flush();
   // Flushes, and merges all table files into the last level. A major compaction also rewrites those that are there already.
   Status Compact(bool is_major);
+  // Runs a compaction that frees space or merges small files, and returns false if none is due. One thread at a time.
+  Result<bool> Reclaim(const KeyRange& range, int64_t now_us, const std::stop_token& stop);
+  // Call this after a range deletion of these rows has been applied.
+  void NoteDropped(const KeyRange& rows, bool is_whole_tablet);
   // Adds the checkpoint's files to `held`, if that is given.
   Result<wire::Checkpoint> Capture(HeldFiles* held = nullptr);
   uint64_t file_changes() const { return files_->changes(); }
@@ -66,12 +72,20 @@ class CellStore {
 
  private:
   CellStore() = default;
+  Status CheckFlushable() const;
+  uint64_t BytesBetween(const std::string& first_key, const std::string& last_key) const;
+  // The bytes that a compaction of the whole tablet keeps at most: the rows, and the records of their changes.
+  uint64_t OwnBytes(const KeyRange& range) const;
+  Result<StoreContents> Contents(const Table& table, const KeyRange& range, int64_t now_us);
 
   std::shared_ptr<TabletFiles> files_;
   std::unique_ptr<rocksdb::Env> env_;
   std::shared_ptr<GarbageFilterFactory> garbage_;
   std::unique_ptr<rocksdb::DB> database_;
   std::atomic<int64_t> server_time_us_ = 0;
+  std::atomic<uint64_t> dropped_bytes_ = 0;
+  bool knows_dropped_bytes_ = false;
+  std::atomic<int64_t> paused_until_us_ = 0, ignores_deletions_until_us_ = 0;
 };
 
 // The keys of a range's cells are at least `first` and less than `last`.

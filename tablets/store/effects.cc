@@ -145,7 +145,7 @@ void Effects::Record(const bt::Mutation& mutation, int64_t timestamp) {
 Status Effects::ApplyMutations(const wire::RowChange& change, wire::ChangeResult* result) {
   bool holds = true;
   if (change.is_conditional()) {
-    TUSK_ASSIGN(holds, Matches(change.row_key(), change.predicate()));
+    TUSK_ASSIGN(holds, Matches(change));
     result->set_predicate_matched(holds);
   }
   for (const bt::Mutation& mutation : holds ? change.mutations() : change.false_mutations()) {
@@ -165,13 +165,13 @@ CheckedIterator Effects::SeekCells(const std::string& prefix) {
   return cells;
 }
 
-Result<bool> Effects::Matches(const std::string& row, const bt::RowFilter& predicate) {
-  TUSK_ASSIGN(RowFilter filter, RowFilter::Compile(predicate, table_, SecureRandom64()));
-  const std::string prefix = RowPrefix(row);
+Result<bool> Effects::Matches(const wire::RowChange& change) {
+  TUSK_ASSIGN(RowFilter filter, CompilePredicate(change, table_, SecureRandom64()));
+  const std::string prefix = RowPrefix(change.row_key());
   CheckedIterator cells = SeekCells(prefix);
   TUSK_TRY(cells.status());
   if (!cells.Valid() || !cells.key().starts_with(prefix)) return false;
-  RowReader reader(table_, now_us_, filter.versions_needed());
+  RowReader reader(table_, now_us_, filter.plan());
   TUSK_ASSIGN(RowView* const stored, reader.Read(cells));
   TUSK_TRY(filter.Apply(stored));
   return !stored->cells.empty();

@@ -48,7 +48,7 @@ class Effects {
   // Returns the timestamp of the cell that the mutation writes. For a deletion, the result has no meaning.
   Result<int64_t> ChooseTimestamp(const wire::RowChange& change, const bt::Mutation& mutation);
   void Record(const bt::Mutation& mutation, int64_t timestamp);
-  Result<bool> Matches(const std::string& row, const bt::RowFilter& predicate);
+  Result<bool> Matches(const wire::RowChange& change);
   Status Mutate(const std::string& row, const bt::Mutation& mutation, int64_t timestamp);
   Status UpdateAggregate(const std::string& row, const bt::Mutation& mutation, int64_t timestamp);
   Status DeleteVersions(const std::string& row, const bt::Mutation::DeleteFromColumn& deletion);

@@ -6,6 +6,11 @@
 
 namespace tusk::tablets {
 
+Status RowLocks::CheckHasRoom(const std::string& row, size_t queued) {
+  if (queued <= kMaxWaitersPerRow) return OkStatus();
+  return ResourceExhausted("too many writes are waiting for row " + QuoteKey(row) + "; spread them over more rows");
+}
+
 RowLocks::Guard::Guard(RowLocks& locks, std::vector<std::string> rows) : locks_(locks), rows_(std::move(rows)) {
   std::ranges::sort(rows_);
   rows_.erase(std::unique(rows_.begin(), rows_.end()), rows_.end());
@@ -13,9 +18,8 @@ RowLocks::Guard::Guard(RowLocks& locks, std::vector<std::string> rows) : locks_(
   locks_.changed_.wait(lock, [&] { return !locks_.is_all_locked_; });
   for (const std::string& row : rows_) {
     const auto queue = locks_.queues_.find(row);
-    if (queue == locks_.queues_.end() || queue->second.size() <= kMaxWaitersPerRow) continue;
-    status_ = ResourceExhausted("too many writes are waiting for row " + QuoteKey(row) + "; spread them over more rows");
-    return;
+    if (queue != locks_.queues_.end()) status_ = CheckHasRoom(row, queue->second.size());
+    if (!status_.ok()) return;
   }
   for (const std::string& row : rows_) {
     std::deque<Guard*>& queue = locks_.queues_[row];

@@ -18,7 +18,9 @@ namespace tusk::tablets {
 class RowLocks {
  public:
   // Each waiting request holds a thread, so one row may not take them all.
-  static constexpr size_t kMaxWaitersPerRow = 256;
+  static constexpr size_t kMaxWaitersPerRow = 1000;
+  // Fails if no further request may join a queue of this length, whose first one holds the row.
+  static Status CheckHasRoom(const std::string& row, size_t queued);
 
   class Guard {
    public:

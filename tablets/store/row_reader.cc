@@ -1,5 +1,9 @@
 #include "tablets/store/row_reader.h"
 
+#include <rocksdb/perf_context.h>
+
+#include <algorithm>
+
 #include "common/base/try.h"
 #include "tablets/model/cell_key.h"
 #include "tablets/model/key_range.h"
@@ -14,9 +18,20 @@ namespace {
 constexpr size_t kPageBytes = 1 << 20, kMaxScannedBytes = 8 << 20;
 
 Status RowTooLarge(std::string_view key) {
-  return FailedPrecondition("row " + QuoteKey(key) + " has more than 256 MiB and cannot be read; delete some of its cells, or " +
-                            "give its families a garbage collection rule");
+  return FailedPrecondition("row " + QuoteKey(key) + " has more than 256 MiB and cannot be read at once; select fewer of its " +
+                            "columns or versions, or give its families a garbage collection rule");
 }
+
+// It follows all keys that begin with a row's or a column's prefix, as in AfterPrefix.
+constexpr std::string_view kAfterAllKeys = "\xff";
+
+bool CountsVersions(const admin::GcRule& rule) {
+  return rule.has_max_num_versions() ||
+         std::ranges::any_of((rule.has_union_() ? rule.union_() : rule.intersection()).rules(), CountsVersions);
+}
+
+// How many deleted keys the iterators of this thread have stepped over.
+uint64_t SkippedDeletions() { return rocksdb::get_perf_context()->internal_delete_skipped_count; }
 
 class PageReader {
  public:
@@ -90,49 +105,80 @@ class PageReader {
 Status DamagedKey(std::string_view key) { return Corruption("a tablet holds the damaged key " + QuoteKey(key)); }
 
 Result<RowView*> RowReader::Read(CheckedIterator& cells) {
-  // What each cell costs besides its bytes, so that a row of empty cells is bounded too.
-  constexpr size_t kCellOverhead = 24;
   row_prefix_ = View(cells.key()).substr(0, RowPrefixSize(View(cells.key())));
   if (row_prefix_.empty()) return DamagedKey(View(cells.key()));
   key_.clear();
   AppendUnescaped(row_prefix_, &key_);
-  column_prefix_.clear();
   bytes_.clear();
   stored_.clear();
+  deletions_before_row_ = SkippedDeletions();
   const Family* family = nullptr;
-  uint64_t newer_versions = 0;
+  auto span = plan_.columns.begin();
   while (cells.Valid() && cells.key().starts_with(row_prefix_)) {
     const std::optional<CellKeyParts> cell = SplitCellKey(View(cells.key()));
-    if (!cell) return DamagedKey(View(cells.key()));
-    if (cell->column_prefix != column_prefix_) {
+    if (!cell || cell->family.starts_with(kAfterAllKeys)) return DamagedKey(View(cells.key()));
+    const std::string_view column = cell->column_prefix.substr(row_prefix_.size());
+    while (span != plan_.columns.end() && span->last <= column) ++span;
+    if (family == nullptr || family->generation != cell->generation) family = table_.FindFamily(cell->family, cell->generation);
+    if (span == plan_.columns.end() || stored_.size() >= plan_.max_cells) {
+      SkipTo(cells, row_prefix_, kAfterAllKeys);
+    } else if (column < span->first) {
+      SkipTo(cells, row_prefix_, span->first);
+    } else if (family == nullptr) {
+      SkipTo(cells, cell->column_prefix, kAfterAllKeys);
+    } else {
       column_prefix_ = cell->column_prefix;
-      newer_versions = 0;
-      if (family == nullptr || family->generation != cell->generation) family = table_.FindFamily(cell->family, cell->generation);
+      TUSK_TRY(ReadColumn(cells, *family, *cell));
     }
-    bytes_scanned_ += cells.key().size() + cells.value().size();
-    if (family == nullptr || newer_versions >= max_versions_ || family->IsGarbage(newer_versions, cell->timestamp, now_us_)) {
-      SkipColumn(cells);
-      continue;
-    }
-    const size_t before = bytes_.size();
-    AppendUnescaped(cell->escaped_qualifier, &bytes_);
-    stored_.push_back({family, bytes_.size() - before, cells.value().size(), cell->timestamp});
-    bytes_.append(View(cells.value()));
-    if (bytes_.size() + stored_.size() * kCellOverhead > kMaxRowBytes) return RowTooLarge(key_);
-    ++newer_versions;
-    cells.Next();
   }
   TUSK_TRY(cells.status());
   return FinishRow();
 }
 
-void RowReader::SkipColumn(CheckedIterator& cells) {
-  constexpr int kStepsThatCostASeek = 8;
-  for (int step = 0; step < kStepsThatCostASeek; ++step) {
-    cells.Next();
-    if (!cells.Valid() || !cells.key().starts_with(column_prefix_)) return;
+Status RowReader::ReadColumn(CheckedIterator& cells, const Family& family, CellKeyParts cell) {
+  const uint64_t max_cells = stored_.size() + std::min(plan_.max_versions, plan_.max_cells - stored_.size());
+  for (uint64_t newer = 0; cell.timestamp >= plan_.oldest_us && !family.IsGarbage(newer, cell.timestamp, now_us_); ++newer) {
+    const bool is_too_new = cell.timestamp > plan_.newest_us;
+    if (!is_too_new) TUSK_TRY(Keep(family, cell, View(cells.value())));
+    if (stored_.size() == max_cells || family.IsGarbage(newer + 1, cell.timestamp, now_us_)) break;
+    if (is_too_new && !CountsVersions(family.gc_rule)) {
+      SkipTo(cells, CellKey(column_prefix_, plan_.newest_us), "");
+    } else {
+      bytes_scanned_ += cells.key().size() + cells.value().size();
+      cells.Next();
+    }
+    if (!cells.Valid() || !cells.key().starts_with(column_prefix_)) return OkStatus();
+    const std::optional<CellKeyParts> older = SplitCellKey(View(cells.key()));
+    if (!older) return DamagedKey(View(cells.key()));
+    cell = *older;
   }
-  cells.Seek(AfterPrefix(column_prefix_));
+  SkipTo(cells, column_prefix_, kAfterAllKeys);
+  return OkStatus();
+}
+
+Status RowReader::Keep(const Family& family, const CellKeyParts& cell, std::string_view value) {
+  // What each cell costs besides its bytes, so that a row of empty cells is bounded too.
+  constexpr size_t kCellOverhead = 24;
+  if (stored_.size() < plan_.cells_without_value) value = {};
+  const size_t before = bytes_.size();
+  AppendUnescaped(cell.escaped_qualifier, &bytes_);
+  stored_.push_back({&family, bytes_.size() - before, value.size(), cell.timestamp});
+  bytes_.append(value);
+  return bytes_.size() + stored_.size() * kCellOverhead > kMaxRowBytes ? RowTooLarge(key_) : OkStatus();
+}
+
+// A few steps are cheaper than a seek, unless they read large values or pass many deleted keys.
+void RowReader::SkipTo(CheckedIterator& cells, std::string_view prefix, std::string_view rest) {
+  constexpr int kStepsThatCostASeek = 8;
+  constexpr uint64_t kManyDeletions = 64, kLargeValueBytes = 16 << 10;
+  target_.assign(prefix).append(rest);
+  for (int step = 0; step < kStepsThatCostASeek; ++step) {
+    bytes_scanned_ += cells.key().size() + cells.value().size();
+    if (cells.value().size() > kLargeValueBytes || SkippedDeletions() - deletions_before_row_ > kManyDeletions) break;
+    cells.Next();
+    if (!cells.Valid() || View(cells.key()) >= target_) return;
+  }
+  cells.Seek(target_);
 }
 
 RowView* RowReader::FinishRow() {
@@ -151,7 +197,7 @@ Status ReadPage(rocksdb::DB& database, const Table& table, const wire::ReadReque
                 wire::RowPage* page) {
   thread_local Random seeds(SecureRandom64());
   TUSK_ASSIGN(RowFilter filter, RowFilter::Compile(request.filter(), table, seeds()));
-  return PageReader(database, request, filter, RowReader(table, now_us, filter.versions_needed()), page).Read();
+  return PageReader(database, request, filter, RowReader(table, now_us, filter.plan()), page).Read();
 }
 
 }  // namespace tusk::tablets

@@ -9,6 +9,8 @@
 #include <string>
 #include <vector>
 
+#include "tablets/model/cell_key.h"
+#include "tablets/model/read_plan.h"
 #include "tablets/model/row_page.h"
 #include "tablets/model/table.h"
 #include "tablets/store/checked_iterator.h"
@@ -17,9 +19,7 @@ namespace tusk::tablets {
 
 class RowReader {
  public:
-  // Only the newest `max_versions` of each column are read.
-  RowReader(const Table& table, int64_t now_us, uint64_t max_versions)
-      : table_(table), now_us_(now_us), max_versions_(max_versions) {}
+  RowReader(const Table& table, int64_t now_us, const ReadPlan& plan) : table_(table), now_us_(now_us), plan_(plan) {}
 
   // Reads the row at which the iterator stands, and leaves the iterator after it. The row may have no cells. It is valid until
   // the next call.
@@ -34,14 +34,19 @@ class RowReader {
     int64_t timestamp;
   };
 
-  void SkipColumn(CheckedIterator& cells);
+  // Begins at the column's newest cell, and leaves the iterator after the column.
+  Status ReadColumn(CheckedIterator& cells, const Family& family, CellKeyParts cell);
+  Status Keep(const Family& family, const CellKeyParts& cell, std::string_view value);
+  // Moves to the first key that is not less than the two parts together.
+  void SkipTo(CheckedIterator& cells, std::string_view prefix, std::string_view rest);
   RowView* FinishRow();
 
   const Table& table_;
   const int64_t now_us_;
-  const uint64_t max_versions_;
+  const ReadPlan& plan_;
   uint64_t bytes_scanned_ = 0;
-  std::string row_prefix_, column_prefix_, key_, bytes_;
+  std::string row_prefix_, column_prefix_, key_, bytes_, target_;
+  uint64_t deletions_before_row_ = 0;
   std::vector<StoredCell> stored_;
   RowView row_;
 };

@@ -2,6 +2,8 @@
 
 #include <glog/logging.h>
 
+#include <array>
+
 #include "common/base/invariants.h"
 #include "common/base/try.h"
 #include "tablets/store/effects.h"
@@ -50,38 +52,83 @@ Status Tablet::Read(const Table& table, const wire::ReadRequest& request, wire::
 
 Status Tablet::Change(const Table& table, const wire::ChangeRequest& request, Repeated<wire::ChangeResult>* results) {
   if (request.changes().empty()) return OkStatus();
+  const wire::RowChange& first = request.changes(0);
+  CountRequest(first.row_key());
+  QueuedWrite write{table, request, results};
+  if (CanJoinGroup(table, request)) {
+    queues_.Run(first.row_key(), &write, [this](std::span<QueuedWrite* const> group) { LockAndChange(group); });
+  } else {
+    LockAndChange(std::array{&write});
+  }
+  return write.status;
+}
+
+void Tablet::LockAndChange(std::span<QueuedWrite* const> group) {
+  const wire::ChangeRequest& request = group.front()->request;
   std::vector<std::string> rows;
   for (const wire::RowChange& change : request.changes()) rows.push_back(change.row_key());
   const auto [first, last] = std::ranges::minmax_element(rows);
   const KeyRange span{*first, *last + '\0'};
-  CountRequest(span.start);
   if (request.changes(0).has_sequence()) rows.emplace_back(kNoRow);
   const RowLocks::Guard guard(locks_, std::move(rows));
-  TUSK_TRY(guard.status());
-  TUSK_TRY(CheckServed(span));
+  const Status admitted = guard.status().ok() ? CheckServed(span) : guard.status();
+  if (admitted.ok()) return ChangeTogether(group);
+  for (QueuedWrite* const write : group) write->status = admitted;
+}
+
+void Tablet::ChangeTogether(std::span<QueuedWrite* const> group) {
   const std::optional<wire::ChangeStream> stream = CurrentChangeStream();
   // This is read before the clock, so that a concurrent write does not make the clock seem to be behind.
   const int64_t last_server_time_us = store_->server_time_us();
-  Effects effects(store_->database(), table, clock_.WallMillis() * 1000, last_server_time_us, stream.has_value());
-  TUSK_TRY(effects.AddAll(request, results));
-  if (effects.server_time_us() > 0) {
-    store_->RaiseServerTime(effects.server_time_us());
-    TUSK_TRY(NoteServerTime(effects.server_time_us(), effects.batch()));
+  auto effects = std::make_unique<Effects>(store_->database(), group.front()->table, clock_.WallMillis() * 1000,
+                                           last_server_time_us, stream.has_value());
+  Status done = failure().ok() ? OkStatus() : Status(Code::kNotLeader, "tablet " + id_ + " has failed");
+  for (QueuedWrite* const write : group) {
+    write->results->Clear();
+    if (done.ok()) done = effects->AddAll(write->request, write->results);
   }
-  std::vector<wire::ChangeRecord> records = effects.TakeRecords();
-  return stream && !records.empty() ? LogAndApplyWithRecords(*stream, std::move(records), effects.batch())
-                                    : LogAndApply(effects.batch());
+  if (!done.ok() && group.size() > 1) {
+    // Nothing has been logged, and one write must not fail the others.
+    effects.reset();
+    ChangeTogether(group.first(group.size() / 2));
+    return ChangeTogether(group.subspan(group.size() / 2));
+  }
+  if (done.ok() && effects->server_time_us() > 0) {
+    store_->RaiseServerTime(effects->server_time_us());
+    done = NoteServerTime(effects->server_time_us(), effects->batch());
+  }
+  if (std::vector<wire::ChangeRecord> records = effects->TakeRecords(); done.ok()) {
+    done = stream && !records.empty() ? LogAndApplyWithRecords(*stream, std::move(records), effects->batch())
+                                      : LogAndApply(effects->batch());
+  }
+  for (QueuedWrite* const write : group) write->status = done;
 }
 
 Status Tablet::Drop(const Table& table, const KeyRange& rows) {
   if (rows.empty()) return OkStatus();
   const std::lock_guard all_rows(locks_);
   TUSK_TRY(CheckServed(rows));
-  if (const auto stream = CurrentChangeStream()) return DropWithRecords(table, *stream, rows);
-  const auto [first, last] = KeyBounds(rows);
-  rocksdb::WriteBatch batch;
-  TUSK_TRY(ToStatus(batch.DeleteRange(first, last)));
-  return LogAndApply(&batch);
+  if (const auto stream = CurrentChangeStream()) {
+    TUSK_TRY(DropWithRecords(table, *stream, rows));
+  } else {
+    const auto [first, last] = KeyBounds(rows);
+    rocksdb::WriteBatch batch;
+    TUSK_TRY(ToStatus(batch.DeleteRange(first, last)));
+    TUSK_TRY(LogAndApply(&batch));
+  }
+  store_->NoteDropped(rows, rows == range());
+  return OkStatus();
+}
+
+Status Tablet::Reclaim(const std::stop_token& stop) {
+  // The other tablets get their turn after this many.
+  constexpr int kMaxCompactions = 8;
+  for (int i = 0; i < kMaxCompactions && !stop.stop_requested(); ++i) {
+    const std::optional<KeyRange> served = range();
+    TUSK_ASSIGN(const bool was_due, served ? store_->Reclaim(*served, clock_.WallMillis() * 1000, stop) : false);
+    if (!was_due) break;
+  }
+  return OkStatus();
 }
 
 Status Tablet::LogAndApply(rocksdb::WriteBatch* batch) {

@@ -17,6 +17,7 @@
 #include "tablets/store/cell_store.h"
 #include "tablets/store/change_log.h"
 #include "tablets/store/row_locks.h"
+#include "tablets/store/row_queues.h"
 #include "tablets/store/write_ahead_log.h"
 
 namespace tusk::tablets {
@@ -43,6 +44,8 @@ class Tablet {
 
   // Frees the space of change records that have expired.
   Status DropExpiredChanges();
+  // Frees that of deleted and expired cells, and merges small files. It can take long. One thread at a time.
+  Status Reclaim(const std::stop_token& stop);
 
   // Waits for the writes under way, and makes later ones wait, as well as splits and moves. Any thread may end the hold.
   Result<std::unique_lock<RowLocks>> HoldWrites(const KeyRange& rows);
@@ -70,6 +73,9 @@ class Tablet {
 
   Status Read(const Table& table, const wire::ReadRequest& request, wire::RowPage* page);
   Status Change(const Table& table, const wire::ChangeRequest& request, Repeated<wire::ChangeResult>* results);
+  // The writes change the same rows, which the caller of the second has locked.
+  void LockAndChange(std::span<QueuedWrite* const> group);
+  void ChangeTogether(std::span<QueuedWrite* const> group);
   Status Drop(const Table& table, const KeyRange& rows);
   // All rows must be locked.
   Status ApplyLoad(const TableSource& source, const wire::LoadRequest& request, const std::function<Status()>& apply);
@@ -91,6 +97,7 @@ class Tablet {
   const std::unique_ptr<CellStore> store_;
   WriteAheadLog& log_;
   const Clock& clock_;
+  RowQueues queues_;
   RowLocks locks_;
   ChangeLog changes_{store_->database(), clock_};
 

@@ -14,7 +14,7 @@ from waiting import wait_until
 
 NAMES = (f"t{n}" for n in itertools.count())
 MIB = 1 << 20
-WAITERS_PER_ROW = 256
+WAITERS_PER_ROW = 1000
 
 
 def setUpModule():
@@ -85,14 +85,15 @@ class Oversized(Case):
 class HotRow(Case):
     def test_writes_beyond_its_queue_are_refused_without_effect_and_other_rows_go_on(self):
         self.other.mutate(b"cold", put("f:x", b"1"))
-        increment = bare_call("unary_unary", "ReadModifyWriteRow")
+        # One connection has at most 1,000 calls.
+        increments = [bare_call("unary_unary", "ReadModifyWriteRow") for _ in range(2)]
         request = bigtable_v2.ReadModifyWriteRowRequest(table_name=self.table.name, row_key=b"hot", rules=[{"family_name": "f", "increment_amount": 1}])
         surplus = 40
         # The first write keeps the row locked for as long as the log cannot be synced.
         cluster.pause("node1/datanode")
         with concurrent.futures.ThreadPoolExecutor() as pool:
             try:
-                calls = [increment.future(request, timeout=300) for _ in range(1 + WAITERS_PER_ROW + surplus)]
+                calls = [increments[i % 2].future(request, timeout=300) for i in range(1 + WAITERS_PER_ROW + surplus)]
                 wait_until(lambda: sum(call.done() for call in calls) >= surplus, "the surplus is refused")
                 self.assertEqual(self.other.values(), "1")
                 cold_write = pool.submit(self.other.mutate, b"cold", put("f:x", b"2"))
@@ -102,6 +103,16 @@ class HotRow(Case):
         self.assertEqual(collections.Counter(call.code() for call in calls), {grpc.StatusCode.OK: 1 + WAITERS_PER_ROW, grpc.StatusCode.RESOURCE_EXHAUSTED: surplus})
         self.assertEqual({call.details() for call in calls if call.exception()}, {'too many writes are waiting for row "hot"; spread them over more rows'})
         self.assertEqual(number(next(self.other.cells(rows={"row_keys": [b"hot"]}))[4]), 1 + WAITERS_PER_ROW)
+
+    def test_each_write_of_a_group_gets_its_own_result(self):
+        self.other.mutate(b"hot", put("f:text", b"no counter"))
+        increment = bare_call("unary_unary", "ReadModifyWriteRow")
+        rules = [{"family_name": "f", "increment_amount": 1}, {"family_name": "f", "column_qualifier": b"text", "increment_amount": 1}]
+        good, bad = (bigtable_v2.ReadModifyWriteRowRequest(table_name=self.table.name, row_key=b"hot", rules=rules[:count]) for count in (1, 2))
+        calls = [increment.future(good if i % 10 else bad, timeout=300) for i in range(300)]
+        self.assertEqual([call.code() for call in calls], ([grpc.StatusCode.INVALID_ARGUMENT] + [grpc.StatusCode.OK] * 9) * 30)
+        rows = [bigtable_v2.ReadModifyWriteRowResponse.deserialize(call.result()).row for call in calls if not call.exception()]
+        self.assertEqual(sorted(number(row.families[0].columns[0].cells[0].value) for row in rows), list(range(1, 271)))
 
 
 class StalledReader(Case):

@@ -13,7 +13,7 @@ import hbase_scenario
 import selection
 from bigtable import Server, Table, put
 from google.api_core import exceptions
-from Hbase_thrift import AlreadyExists, IllegalArgument, IOError
+from Hbase_thrift import AlreadyExists, IllegalArgument, IOError, Mutation
 from local_cluster import ROOT, LocalCluster
 from thriftpy2.thrift import TApplicationException
 
@@ -167,6 +167,22 @@ class Tables(Case):
         self.assertEqual(self.table.families()[b"f"]["max_versions"], 2**31 - 1)
 
 
+class UsualSchemas(Case):
+    def test_each_codec_stores_rows_in_the_default_namespace(self):
+        for codec in "LZ4", "SNAPPY", "GZ", "ZSTD":
+            self.connection.create_table(f"default:{codec}", {"f": {"compression": codec, "in_memory": True, "bloom_filter_type": "ROWCOL"}})
+            table = self.connection.table(codec)
+            table.put(b"a", {b"f:x": bytes(100_000)})
+            self.connection.compact_table(f"default:{codec}", major=True)
+            self.assertEqual(table.row(b"a"), {b"f:x": bytes(100_000)})
+            self.assertEqual(table.families()[b"f"]["compression"], codec.encode())
+
+    def test_check_and_put_compares_a_document(self):
+        self.table.put(b"a", {b"f:x": bytes(100_000)})
+        swapped = [self.client.checkAndPut(self.name, b"a", b"f:x", bytes(size), Mutation(column=b"f:x", value=b"1"), {}) for size in (99_999, 100_000, 100_000)]
+        self.assertEqual(swapped, [False, True, False])
+
+
 class Refusals(Case):
     def test_what_is_not_supported_is_named(self):
         self.assertRefused(TApplicationException, "getRowOrBefore", self.client.getRowOrBefore, self.name, b"a", b"f")
@@ -175,7 +191,7 @@ class Refusals(Case):
         self.assertRefused(IOError, "TableNotFoundException", self.connection.table("missing").row, b"a")
         self.assertRefused(AlreadyExists, self.name, self.connection.create_table, self.name, {"f": {}})
         self.assertRefused(IllegalArgument, "cannot be the name", self.connection.create_table, "space:table", {"f": {}})
-        for option, value, name in (("compression", "GZ", "GZ"), ("in_memory", True, "inMemory"), ("bloom_filter_type", "ROWCOL", "ROWCOL")):
+        for option, value, name in (("compression", "LZO", "LZO"), ("bloom_filter_type", "ROWPREFIX_FIXED_LENGTH", "ROWPREFIX")):
             self.assertRefused(IllegalArgument, name, self.connection.create_table, "refused", {"f": {option: value}})
         for text, reason in (("ColumnCountGetFilter(1)", "ColumnCountGetFilter"), ("ValueFilter(=, 'regexstring:(?=a)')", "RE2"),
                              ("ValueFilter(=, 'regexstring:[a-z&&[^b]]')", "nested character classes"), ("RowFilter(=, 'regexstring:(a)\\12')", "backreferences"),

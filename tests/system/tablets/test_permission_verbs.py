@@ -38,6 +38,24 @@ class Verbs(unittest.TestCase):
         self.shell("ann", "revoke", "bob")
         self.assertIn("lacks the permission read", self.refused("bob", "count"))
 
+    def test_only_an_administrator_alters_and_compacts(self):
+        self.shell("ann", "grant", "bob", "write")
+        for words in ("alter", "g"), ("compact",), ("major_compact",):
+            self.assertIn("lacks the permission admin", self.refused("bob", *words))
+            self.shell("ann", *words)
+        self.shell("ann", "alter", "g", "--ttl", "60")
+        self.shell("ann", "alter", "g", "--versions", "3")
+        self.shell("ann", "alter", "f", "--delete")
+        self.assertEqual(self.shell("ann", "describe"), "g\texpires: (versions > 3 or age > 60 s)\n")
+        self.shell("ann", "alter", "g", "--ttl", "0")
+        for version in "123":
+            self.shell("bob", "put", "a", "g:x", version, "--timestamp", f"{version}000")
+        self.shell("bob", "delete", "a", "g:x")
+        self.shell("bob", "delete", "a", "g:x", "--timestamp", "1000")
+        self.assertEqual(self.shell("bob", "get", "a", "--versions", "3"), "a\tg:x\t2000\t2\n")
+        self.shell("bob", "incr", "a", "g:n", "7")
+        self.assertEqual(self.shell("bob", "get_counter", "a", "g:n") + self.shell("bob", "exists"), "7\ntrue\n")
+
     def test_a_star_stands_for_all_users(self):
         self.shell("ann", "grant", "*", "R")
         self.assertEqual(self.shell("bob", "count"), "1\n")

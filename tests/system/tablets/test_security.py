@@ -53,6 +53,7 @@ CALLS = {
     "SetIamPolicy": ("admin", lambda t: grant(t, bob="admin")),
     "ModifyColumnFamilies": ("admin", lambda t: t.modify_families({"id": "g", "create": {}})),
     "UpdateTable": ("admin", lambda t: t.admin.update_table({"table": {"name": t.name}, "update_mask": {"paths": ["deletion_protection"]}})),
+    "CompactRows": ("admin", lambda t: call_with_strings(t, "google.bigtable.admin.v2.BigtableTableAdmin/CompactRows")),
     "DropRowRange": ("admin", lambda t: t.admin.drop_row_range({"name": t.name, "delete_all_data_from_table": True})),
     "DeleteTable": ("admin", lambda t: t.admin.delete_table({"name": t.name})),
 }

@@ -74,7 +74,7 @@ TEST(RowFilter, ASampleKeepsItsShareOfRows) {
 TEST(RowFilter, OldVersionsAreSkippedOnlyIfNoEarlierFilterCouldWantThem) {
   const auto versions = [](const std::string& first) {
     const bt::RowFilter filter = ParseFilter("chain { filters { " + first + " } filters { cells_per_column_limit_filter: 2 } }");
-    return RowFilter::Compile(filter, TableWithAAndB(), 1).value().versions_needed();
+    return RowFilter::Compile(filter, TableWithAAndB(), 1).value().plan().max_versions;
   };
   EXPECT_EQ(versions("family_name_regex_filter: 'A'"), 2U);
   EXPECT_EQ(versions("value_regex_filter: 'x'"), UINT64_MAX);

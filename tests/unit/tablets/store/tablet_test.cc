@@ -35,6 +35,7 @@ TEST_F(TabletTest, EqualsAModelThroughFlushesCompactionsAndCrashes) {
     if (random.OneIn(50)) CHECK(tablet_->CommitFiles(commit_).ok());
     if (random.OneIn(100)) CHECK(tablet_->Checkpoint(commit_).ok());
     if (random.OneIn(100)) CompactAll();
+    if (random.OneIn(20)) CHECK(tablet_->Reclaim({}).ok());
     ASSERT_EQ(tablet_->CheckInvariants(), OkStatus()) << "step " << step;
     if (random.OneIn(100)) Reopen({});
     ASSERT_EQ(Read({}, random.OneIn(2)), model) << "step " << step;
