@@ -1,12 +1,14 @@
 // Plans deduplication and top-N: DISTINCT ON, and Flink's filter on row_number(). The state has the first rows of each key, with
 // the keys k0, k1 ..., the sort keys s0, s1 ... and the selected columns v0, v1 ....
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "common/base/try.h"
 #include "common/text/delimited.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/language/dialect/writer.h"
+#include "sqlgateway/language/functions/signature.h"
 #include "sqlgateway/views/query_shape.h"
 
 namespace tusk::sql::views {
@@ -72,6 +74,27 @@ std::string UnrankedText(Select select, const Ranking& ranking, const std::vecto
   return TextOf(select, [&ranking](const Node& node) {
     return &node == ranking.call ? std::optional<std::string>("CAST(0 AS bigint)") : std::nullopt;
   });
+}
+
+void AddSetReturningCalls(const Node& expression, std::set<std::string>* calls) {
+  TextOf(expression, [calls](const Node& node) -> std::optional<std::string> {
+    if (node.node_case != PG_QUERY__NODE__NODE_FUNC_CALL) return std::nullopt;
+    const auto name = dialect::SystemNameOf(dialect::List(node.func_call->n_funcname, node.func_call->funcname));
+    if (std::ranges::count(functions::BuiltIns().Find(name.name), functions::Signature::Kind::kSet, &functions::Signature::kind) >
+        0)
+      calls->insert(TextOf(node));
+    return std::nullopt;
+  });
+}
+
+// Rows are numbered before such a function multiplies them, unless the window itself uses its values.
+Status CheckNumbersFinalRows(const Select& select, const Node& row_number) {
+  std::set<std::string> selected, in_window;
+  AddSetReturningCalls(row_number, &in_window);
+  for (const Node* target : dialect::List(select.n_target_list, select.target_list))
+    AddSetReturningCalls(*target->res_target->val, &selected);
+  if (selected == in_window) return OkStatus();
+  return CannotMaintain("it selects a set-returning function beside row_number()", "Call that function in the outer query.");
 }
 
 Result<Stage> PlanRanking(ViewQueries& queries, const Select& select, const Ranking& ranking) {
@@ -143,6 +166,7 @@ Result<Stage> PlanRowNumber(ViewQueries& queries, const Select& select, const Ca
   const PgQuery__Alias* const alias = parent->from_clause[0]->range_subselect->alias;
   const std::optional<int64_t> limit = UpperBoundOf(parent->where_clause, ranking.column);
   if (!limit || (alias != nullptr && alias->n_colnames > 0)) return refusal;
+  TUSK_TRY(CheckNumbersFinalRows(select, *ranking.call));
   ranking.limit = *limit;
   for (const Node* key : dialect::List(call.over->n_partition_clause, call.over->partition_clause)) ranking.keys.push_back(key);
   for (const Node* item : dialect::List(call.over->n_order_clause, call.over->order_clause)) {

@@ -9,6 +9,7 @@
 #include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/foreign_tables.h"
 #include "sqlgateway/execution/warehouse/kafka_tables.h"
+#include "sqlgateway/execution/warehouse/parquet_values.h"
 #include "sqlgateway/language/dialect/limits.h"
 #include "sqlgateway/language/dialect/references.h"
 #include "sqlgateway/language/dialect/scanner.h"
@@ -133,6 +134,14 @@ Status PlanSelects(ViewQueries& queries, QueryShape& shape, const Node& top, Vie
   }
 }
 
+// Values such as '1 mon' and '30 days' form one group, whose stored key may be that of a row which has been removed.
+bool HasKeysWithSeveralForms(const KeyedPlan& plan) {
+  return std::ranges::any_of(plan.keys, [&](const std::string& key) {
+    const types::Type& type = plan.ColumnNamed(key).type;
+    return warehouse::ContainsType(type, types::oid::kInterval) || warehouse::ContainsType(type, types::oid::kJsonb);
+  });
+}
+
 Result<WatermarkPlan> PlanWatermark(const ViewPlan& plan, const QueryShape& shape, int64_t delay_us) {
   const Status refusal = Refuse(sqlstate::kInvalidParameter, "a watermark needs aggregates over the windows of one table",
                                 "Read the table with TUMBLE, HOP or SESSION, and group by window_end.");
@@ -198,6 +207,7 @@ Result<ViewPlan> PlanView(ViewQueries& queries, const std::string& text, const V
     TUSK_ASSIGN(const Relation states, queries.Apply(plan.keyed->partial, kRowsName, rows));
     TUSK_ASSIGN(const Relation state, queries.Apply(plan.keyed->merge, kStatesName, states));
     plan.keyed->columns = state.columns;
+    if (HasKeysWithSeveralForms(*plan.keyed)) plan.keyed->staleness = "true";
   }
   if (options.watermark_delay_us) {
     TUSK_ASSIGN(plan.watermark, PlanWatermark(plan, shape, *options.watermark_delay_us));

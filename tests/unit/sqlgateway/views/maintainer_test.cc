@@ -79,6 +79,20 @@ TEST_P(MaintainerTest, SubtractsRemovedRowsAndDropsEmptyGroups) {
   EXPECT_EQ(maintainer_->position().recomputations, 1);
 }
 
+TEST_P(MaintainerTest, ReplacesAKeyByAnEqualOneOfAnotherForm) {
+  tables_.Do("CREATE TABLE invoices (term interval); INSERT INTO invoices VALUES ('1 mon')");
+  Create("SELECT CAST(DATE '2026-02-01' + term AS date) AS due, count(*) FROM invoices GROUP BY term");
+  EXPECT_EQ(After("UPDATE invoices SET term = '30 days'"), Lines{"2026-03-03|1"});
+}
+
+TEST_P(MaintainerTest, ExpandsAnArrayOnlyAfterNumberingItsRow) {
+  const std::string ranked = "row_number() OVER (ORDER BY at) AS n FROM sales) AS r WHERE n = 1";
+  EXPECT_THAT(RefusalOf("SELECT x FROM (SELECT unnest(ARRAY[shop, amount]) AS x, " + ranked),
+              ::testing::HasSubstr("outer query"));
+  Create("SELECT unnest(x) FROM (SELECT ARRAY[shop, amount] AS x, " + ranked);
+  EXPECT_EQ(After(Sale(1, 2, 1) + Sale(3, 4, 2)), (Lines{"1", "2"}));
+}
+
 TEST_P(MaintainerTest, FindsTheNextMaximumAfterADelete) {
   Create("SELECT max(amount), count(*) FROM sales");
   EXPECT_EQ(After(""), Lines{"NULL|0"});
