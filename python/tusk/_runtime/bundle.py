@@ -35,12 +35,18 @@ def _modules_beside_script() -> list[Path]:
     script = _main_script()
     if script is None:
         return []
+    # With python -m, imports begin at the directory that has the script's outermost package.
+    main = sys.modules["__main__"].__spec__
+    directory = Path(script).resolve().parents[main.name.count(".") if main else 0]
+    # What is installed beside a runner such as pytest is no part of the program.
+    if main and str(directory) != sys.path[0]:
+        directory = Path(script).resolve().parent
     found = []
     for name, module in list(sys.modules.items()):
         spec = getattr(module, "__spec__", None)
         if "." not in name and name != "__main__" and spec is not None:
             places = spec.submodule_search_locations or [spec.origin or "/"]
-            found += [Path(place) for place in places if Path(place).exists() and Path(place).resolve().parent == Path(script).resolve().parent]
+            found += [Path(place) for place in places if Path(place).exists() and Path(place).resolve().parent == directory]
     return found
 
 

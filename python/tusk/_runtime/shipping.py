@@ -6,6 +6,7 @@ refers to a class by its name, so that a changed program applies its new code to
 
 import importlib
 import io
+import marshal
 import pickle
 import types
 from pathlib import Path
@@ -33,6 +34,9 @@ class _Packer(cloudpickle.CloudPickler):
         self.classes: list[type] = []
 
     def reducer_override(self, obj: Any) -> Any:
+        # From 3.1.3 on, cloudpickle drops the names of files, which tracebacks need.
+        if isinstance(obj, types.CodeType):
+            return marshal.loads, (marshal.dumps(obj),)
         if isinstance(obj, type) and (obj.__module__ == "__main__" or "<locals>" in obj.__qualname__):
             self.classes.append(obj)
         return super().reducer_override(obj)

@@ -1,10 +1,12 @@
 """The reduce functions of sum, min, max, min_by and max_by."""
 
+import copy
+import operator
 from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
 
-from tusk.common.types import Row
+from tusk.common.types import Row, RowKind
 from tusk.datastream.functions import ReduceFunction
 
 
@@ -15,6 +17,19 @@ class FieldAggregate(ReduceFunction):
     combine: Callable[[Any, Any], Any]
     position: int | str
     chooses_record: bool = False
+
+    def as_insert(self, value: Any) -> Any:
+        """Turns a row of a change feed into an insert that has the same effect."""
+        if not isinstance(value, Row) or value.get_row_kind() == RowKind.INSERT:
+            return value
+        row = copy.copy(value)
+        row.set_row_kind(RowKind.INSERT)
+        if value.get_row_kind() == RowKind.UPDATE_AFTER:
+            return row
+        if self.combine is not operator.add:
+            raise ValueError(f"a minimum or maximum cannot take back a row of the kind {value.get_row_kind().name}; use a continuous view")
+        row[self.position] = -row[self.position]
+        return row
 
     def reduce(self, value1: Any, value2: Any) -> Any:
         if not isinstance(value1, tuple | list | Row | dict):

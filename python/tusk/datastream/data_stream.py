@@ -270,15 +270,15 @@ class KeyedStream(DataStream):
 
     def reduce(self, func: Callable[[Any, Any], Any] | functions.ReduceFunction) -> DataStream:
         """Emits the key's combined value after each record."""
-        return self._reduce(call_of(func, "reduce", functions.ReduceFunction, "reduce"), func)
+        return self._reduce(ReduceHead(call_of(func, "reduce", functions.ReduceFunction, "reduce")), func)
 
-    def _reduce(self, call: steps.Call, named: Any, definition: str = "") -> DataStream:
+    def _reduce(self, head: ReduceHead, named: Any, definition: str = "") -> DataStream:
         identity = self._identity("aggregate", named, f"{definition or 'reduce'} of {self.get_type().stored_as()}")
-        return self._add(Role.HEAD, f"reduce({name_of(named)})", ReduceHead(call), [self._input()], self.get_type(), identity)
+        return self._add(Role.HEAD, f"reduce({name_of(named)})", head, [self._input()], self.get_type(), identity)
 
     def _field(self, name: str, combine: Callable[[Any, Any], Any], position: int | str) -> DataStream:
         function = FieldAggregate(combine, checked(position, name, int, str), name.endswith("_by"))
-        return self._reduce(steps.Call(function, "reduce"), combine, f"{name}({position!r})").name(name)
+        return self._reduce(ReduceHead(steps.Call(function, "reduce"), function.as_insert), combine, f"{name}({position!r})").name(name)
 
     def sum(self, position_to_sum: int | str = 0) -> DataStream:
         return self._field("sum", operator.add, position_to_sum)

@@ -4,12 +4,13 @@ import asyncio
 import os
 import subprocess
 import sys
+import tempfile
 import threading
 import unittest
 from pathlib import Path
 
 from tusk import StreamError, UnsupportedError
-from tusk.common import Time, Types, WatermarkStrategy
+from tusk.common import Row, RowKind, Time, Types, WatermarkStrategy
 from tusk.datastream import (
     AsyncDataStream,
     AsyncFunction,
@@ -53,6 +54,22 @@ class PeerResults(unittest.TestCase):
 class Programs(unittest.TestCase):
     def setUp(self):
         self.env = StreamExecutionEnvironment.get_execution_environment()
+
+    def test_a_sum_subtracts_deleted_rows(self):
+        rows = [Row.of_kind(RowKind.DELETE, 1), Row(5), Row.of_kind(RowKind.UPDATE_BEFORE, 5), Row.of_kind(RowKind.UPDATE_AFTER, 7)]
+        self.assertEqual(list(self.env.from_collection(rows).key_by(lambda _: 0).sum(0).execute_and_collect()), [Row(-1), Row(4), Row(-1), Row(6)])
+
+    def test_a_maximum_refuses_deleted_rows(self):
+        with self.assertRaisesRegex(StreamError, "kind DELETE"):
+            list(self.env.from_collection([Row.of_kind(RowKind.DELETE, 1)]).key_by(lambda _: 0).max(0).execute_and_collect())
+
+    def test_a_job_in_a_package_takes_the_package_along(self):
+        package = Path(self.enterContext(tempfile.TemporaryDirectory())) / "shop"
+        package.mkdir()
+        (package / "__init__.py").write_text("def double(x): return 2 * x")
+        (package / "job.py").write_text("import shop, tusk.datastream as d\nenv = d.StreamExecutionEnvironment.get_execution_environment()\n"
+                                        "print(*env.from_collection([1]).map(shop.double).execute_and_collect())")
+        self.assertEqual(subprocess.check_output([sys.executable, "-m", "shop.job"], cwd=package.parent, text=True, timeout=120), "2\n")
 
     def test_an_exception_shows_its_traceback_and_the_record(self):
         with self.assertRaisesRegex(StreamError, r"(?s)on the record \('b', 0\).*memory_test.py.*1 / pair\[1\].*ZeroDivisionError"):
