@@ -17,11 +17,20 @@ Status GiveDefinition(dfs::FileSystem& files, const std::string& path, const std
   return catalog::ChangeOwner(files, path, catalog::ObjectType::kDefinition, owner);
 }
 
+// A managed Hive table's directory may have been replaced since the statement ran.
+Status CheckStillOwnsDirectory(dfs::FileSystem& files, const std::string& path, const std::string& folder) {
+  TUSK_ASSIGN(const dfs::FileStatus definition, files.Stat(path));
+  TUSK_ASSIGN(const dfs::FileStatus directory, files.StatLink(folder));
+  if (directory.is_directory && directory.owner == definition.owner) return OkStatus();
+  return FailedPrecondition(folder + " is no longer a directory of " + definition.owner);
+}
+
 Status ChangeOwnerOf(dfs::FileSystem& files, const std::string& path, const PrivilegeChange& change) {
   const bool is_file = !change.folder.empty() || change.type == catalog::ObjectType::kDefinition;
   if (!is_file) return catalog::ChangeOwner(files, path, change.type, change.user);
   TUSK_TRY(GiveDefinition(files, path, change.user));
-  return change.folder.empty() ? OkStatus() : catalog::ChangeOwner(files, change.folder, change.type, change.user);
+  const auto type = change.type == catalog::ObjectType::kDefinition ? catalog::ObjectType::kTable : change.type;
+  return change.folder.empty() ? OkStatus() : catalog::ChangeOwner(files, change.folder, type, change.user);
 }
 
 Status ChangeGrantee(dfs::FileSystem& files, const std::string& path, const PrivilegeChange& change, const std::string& grantee) {
@@ -49,6 +58,8 @@ catalog::Privileges GrantedAfter(const PrivilegeChange& change, const std::strin
 }
 
 Status ApplyPrivilegeChange(dfs::FileSystem& files, const std::string& path, const PrivilegeChange& change) {
+  if (change.type == catalog::ObjectType::kDefinition && !change.folder.empty())
+    TUSK_TRY(CheckStillOwnsDirectory(files, path, change.folder));
   if (change.kind == RightsKind::kOwner) return ChangeOwnerOf(files, path, change);
   if (change.kind != RightsKind::kRestrict) return ChangeGrantee(files, path, change, change.user);
   TUSK_ASSIGN(const catalog::AccessList inherited, catalog::ReadAccessList(files, path, change.type));

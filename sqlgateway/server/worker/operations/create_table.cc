@@ -30,6 +30,7 @@
 #include "sqlgateway/server/worker/operations/user_objects.h"
 #include "sqlgateway/server/worker/row_changes.h"
 #include "sqlgateway/server/worker/run_query.h"
+#include "sqlgateway/server/worker/system/dumped_options.h"
 #include "sqlgateway/server/worker/table_parts.h"
 #include "sqlgateway/storage/files/hive_table.h"
 #include "sqlgateway/storage/rowlog/dead_letters.h"
@@ -101,8 +102,11 @@ Result<Outcome> DefineFiles(Work& work, const dialect::CreateTable& create, cons
     return Refuse(sqlstate::kInvalidTableDefinition, "a table of " + format + " files needs WITH (location = 'dfs:///path')");
   for (const auto& [name, value] : create.options) {
     if (name == "format" && value == "xlsx") definition.options.emplace_back("workbook", "true");
-    if (name != "location" && name != "format")
-      definition.options.emplace_back(name == "delimiter" ? "delim" : name == "null" ? "nullstr" : name, value);
+    if (name == "location" || name == "format") continue;
+    TUSK_ASSIGN(definition.options.emplace_back(), RestoredOption(name == "delimiter" ? "delim"
+                                                                  : name == "null"    ? "nullstr"
+                                                                                      : name,
+                                                                  value));
   }
   std::vector<std::string> names;
   for (const dialect::ColumnDefinition& written : create.columns) names.push_back(written.name);

@@ -95,6 +95,7 @@ Result<bool> OwnsItsDirectory(Work& work, const catalog::Relation& relation) {
 
 // Other engines read the files directly, so a user must learn if REVOKE does not reach them all.
 Status ExtendToHiveFiles(Work& work, const catalog::Relation& relation, warehouse::PrivilegeChange* change) {
+  if (!relation.definition || !files::IsHiveTable(relation.definition->options)) return OkStatus();
   const std::string& location = relation.definition->location;
   TUSK_ASSIGN(const bool owns_directory, OwnsItsDirectory(work, relation));
   if (owns_directory) change->folder = location;
@@ -118,8 +119,7 @@ Status GrantOnObject(Work& work, const dialect::Grant& grant, const warehouse::S
   warehouse::PrivilegeChange change = RightsChangeOn(
       work, object, relation, grant.grant ? warehouse::PrivilegeChange::Kind::kGrant : warehouse::PrivilegeChange::Kind::kRevoke);
   change.privileges = privileges;
-  if (relation != nullptr && relation->definition && files::IsHiveTable(relation->definition->options))
-    TUSK_TRY(ExtendToHiveFiles(work, *relation, &change));
+  if (relation != nullptr) TUSK_TRY(ExtendToHiveFiles(work, *relation, &change));
   const std::string shown = object.noun + " " + (object.name.empty() ? object.schema : object.name);
   for (const std::string& written : grant.users) {
     TUSK_ASSIGN(change.user, ResolveUserName(work, written));
@@ -198,6 +198,7 @@ Status ChangeOwnerLater(Work& work, const std::string& schema, const catalog::Re
   if (change.user == catalog::kPublicGrantee) return Refuse(sqlstate::kUndefinedObject, "role \"public\" does not exist");
   TUSK_ASSIGN(const bool superuser, catalog::IsSuperuser(work.catalog.files()));
   if (superuser) {
+    if (relation != nullptr) TUSK_TRY(ExtendToHiveFiles(work, *relation, &change));
     // As in PostgreSQL, what either owner was granted on columns does not outlast the ownership.
     if (relation != nullptr && relation->is_table()) {
       TUSK_ASSIGN(const catalog::AccessList list, access.ListOn(object, work.state.user));

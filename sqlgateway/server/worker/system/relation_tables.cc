@@ -5,6 +5,7 @@
 #include "sqlgateway/server/worker/system/built_in_objects.h"
 #include "sqlgateway/server/worker/system/catalog_registry.h"
 #include "sqlgateway/server/worker/system/definition_texts.h"
+#include "sqlgateway/server/worker/system/dumped_options.h"
 
 namespace tusk::sql::worker {
 namespace {
@@ -65,7 +66,7 @@ std::optional<std::vector<std::string>> RelationOptionsOf(SystemCatalog& catalog
   if (relation.kind != 'f') return std::nullopt;
   const catalog::Definition& files = *relation.source.definition;
   std::vector<std::string> options{"location=" + files.location, "format=" + files.format};
-  for (const auto& [name, value] : files.options) options.push_back(name + "=" + value);
+  for (const auto& [name, value] : files.options) options.push_back(DumpedOption(name, value, options.size()));
   return options;
 }
 

@@ -159,14 +159,27 @@ class Calls(MetastoreCase):
         self.hive("INSERT OVERWRITE TABLE m VALUES (3)")
         self.assertEqual(self.cluster.tusk("dfs", "-cat", files, user="bob"), "3\n")
         self.cluster.refused("dfs", "-cat", files, user="eve")
-        self.sql("REVOKE SELECT ON m FROM bob")
-        self.cluster.refused("dfs", "-cat", files, user="bob")
+        self.cluster.csv_rows(f"ALTER TABLE {self.db}.m OWNER TO eve")
+        self.session(user="eve")("REVOKE SELECT ON m FROM bob")
+        for user in "ann", "bob":
+            self.cluster.refused("dfs", "-cat", files, user=user)
 
     def test_a_dump_restores_a_table_that_only_spark_reads(self):
         self.hive(f"CREATE EXTERNAL TABLE t (col array<string>) LOCATION '{self.directory}'")
         table = self.client.get_table(self.db, "t")
         table.parameters["spark.sql.sources.provider"], table.sd.inputFormat = "csv", "org.apache.hadoop.mapred.SequenceFileInputFormat"
         self.client.alter_table(self.db, "t", table)
+        self.dump_and_restore()
+
+    def test_a_dump_keeps_moved_and_dropped_partitions(self):
+        for number, directory in enumerate(["t/k=A", "t/k=B", "elsewhere"]):
+            self.put(f"{self.directory}/{directory}/rows", f"{number}\n")
+        self.hive(f"""CREATE EXTERNAL TABLE t (id int) PARTITIONED BY (k string) LOCATION '{self.directory}/t' TBLPROPERTIES ('{'long' * 20}' = 'x');
+            ALTER TABLE t DROP PARTITION (k = 'A'); ALTER TABLE t PARTITION (k = 'B') SET LOCATION '{self.directory}/elsewhere'""")
+        self.dump_and_restore()
+        self.assertEqual(self.sql("TABLE t"), [(2, "B")])
+
+    def dump_and_restore(self):
         before = self.client.get_table(self.db, "t")
         dump = self.cluster.expect("pg_dump", "--table", f"{self.db}.t", self.sql.text).stdout
         self.sql("DROP TABLE t")
