@@ -112,7 +112,9 @@ Status PrepareJava(const std::string& scratch, const std::string& site, const co
   return WriteHadoopClientFiles(config, {.directory = scratch,
                                          .token = token,
                                          .site = site,
-                                         .core_defaults = {{"hadoop.tmp.dir", scratch + "/tmp"}},
+                                         .core_defaults = {{"hadoop.tmp.dir", scratch + "/tmp"},
+                                                           // With Kerberos, even a local job wants a renewer for its tokens.
+                                                           {"yarn.resourcemanager.principal", user}},
                                          .mapred_defaults = {{"mapreduce.jobtracker.staging.root.dir", scratch + "/staging"},
                                                              {"mapreduce.client.completion.pollinterval", "500"}}});
 }

@@ -103,7 +103,9 @@ Status Use(const config::Config& config) {
   TUSK_ASSIGN(const auto credentials, ReadCredentials(config));
   if (!credentials.token && !credentials.secret && credentials.authorities.empty()) return OkStatus();
   if (!credentials.token && !credentials.secret && credentials.certificate.empty())
-    return InvalidArgument("security.authorities is set, but this process has nothing to show: set security.certificate too");
+    return InvalidArgument(
+        "security.authorities is set, but this process has nothing to show: set security.certificate too, or get a token with "
+        "tusk login");
   TUSK_ASSIGN(auto security, net::WireSecurity::Make(credentials));
   if (!security->self().daemon()) SetLoginName(security->self().user);
   net::WireSecurity::Use(std::move(security));

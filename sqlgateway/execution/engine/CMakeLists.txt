@@ -63,7 +63,7 @@ if(TUSK_HAS_SQL)
       packed_rows.cc
       parameter.cc
       parameter_places.cc
-      parquet_columns.cc
+      parquet_calendar.cc parquet_columns.cc
       pattern_functions.cc
       percentiles.cc
       plan_cache.cc

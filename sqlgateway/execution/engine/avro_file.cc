@@ -279,11 +279,13 @@ class AvroValueReader {
   const bool is_julian_;
 };
 
-// Spark and Hive record their calendar in the header. Older versions of both record nothing.
-bool HasJulianDates(const avro::Header& header) {
+// Spark and Hive record their calendar in the header. Older versions of both record nothing, and Hive takes every
+// such file for one of theirs.
+bool HasJulianDates(const avro::Header& header, bool is_hive_table) {
   const auto value = [&header](std::string_view key) {
     return header.metadata.contains(key) ? header.metadata.find(key)->second : "";
   };
+  if (is_hive_table && value("org.apache.spark.version").empty() && value("writer.proleptic").empty()) return true;
   return header.metadata.contains("org.apache.spark.legacyDateTime") || value("org.apache.spark.version").starts_with("2.") ||
          value("writer.proleptic") == "false";
 }
@@ -299,12 +301,10 @@ Result<std::optional<avro::Schema>> ReaderSchemaFor(const avro::Header& header, 
 class AvroFile final : public TypedFile {
  public:
   AvroFile(std::unique_ptr<dfs::InputStream> in, avro::ContainerReader blocks)
-      : in_(std::move(in)),
-        blocks_(std::move(blocks)),
-        schema_(blocks_.header().schema),
-        is_julian_(HasJulianDates(blocks_.header())) {}
+      : in_(std::move(in)), blocks_(std::move(blocks)), schema_(blocks_.header().schema) {}
 
   Status Plan(const files::FileOptions& options) {
+    is_julian_ = HasJulianDates(blocks_.header(), options.is_hive_table);
     TUSK_ASSIGN(const std::optional<avro::Schema> reader, ReaderSchemaFor(blocks_.header(), options));
     if (reader) {
       TUSK_ASSIGN(resolver_, avro::Resolver::Make(schema_, *reader));
@@ -373,7 +373,7 @@ class AvroFile final : public TypedFile {
   const std::unique_ptr<dfs::InputStream> in_;
   avro::ContainerReader blocks_;
   avro::Schema schema_;
-  const bool is_julian_;
+  bool is_julian_ = false;
   std::optional<avro::Resolver> resolver_;
   TypedFields fields_;
   std::vector<AvroColumn> columns_;

@@ -15,6 +15,7 @@
 #include "sqlgateway/execution/engine/file_index.h"
 #include "sqlgateway/execution/engine/file_scan.h"
 #include "sqlgateway/execution/engine/file_values.h"
+#include "sqlgateway/execution/engine/parquet_calendar.h"
 #include "sqlgateway/execution/engine/parquet_columns.h"
 #include "sqlgateway/execution/engine/pruning/file_pruning.h"
 #include "sqlgateway/execution/engine/pruning/scaled_filters.h"
@@ -174,6 +175,11 @@ class TableReader final : public duckdb::MultiFileReader {
                                              const duckdb::virtual_column_map_t& virtual_columns,
                                              duckdb::MultiFileColumnMappingMode mode) override {
     const FileMatch match = MatchFileColumns(table_.snapshot->metadata, columns, *reader.reader);
+    for (const duckdb::ColumnIndex& column : column_ids) {
+      const idx_t id = column.GetPrimaryIndex();
+      if (id < table_.snapshot->metadata.fields.size() && match.columns[id].type.IsTemporal())
+        RefuseJulianDates(context, *reader.reader, match.columns[id].GetIdentifierName());
+    }
     // A cast keeps the time zone of the connection that binds it.
     std::optional<duckdb::Connection> in_utc;
     if (match.converts_timestamps) {

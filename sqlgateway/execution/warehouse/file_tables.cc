@@ -48,6 +48,22 @@ std::string UnreadableColumn(const types::Type& type, std::string_view code, con
                    RawSql(types::EngineTypeOf(type)));
 }
 
+// Returns the length of a Hive table's char or varchar column, or 0.
+int HiveLengthOf(const files::OptionList& options, const std::string& column) {
+  const auto option =
+      std::ranges::find(options, std::string(files::kHiveTypePrefix) + column, &files::OptionList::value_type::first);
+  if (option == options.end() || !(option->second.starts_with("char(") || option->second.starts_with("varchar("))) return 0;
+  return std::atoi(option->second.c_str() + option->second.find('(') + 1);
+}
+
+// In a text file, Hive cuts a field to its column's length, and reads a number beyond a tinyint as NULL.
+std::string WithinHiveType(const std::string& value, const TextColumn& column, const files::OptionList& options) {
+  const SqlArgument raw = RawSql(value);
+  if (types::EngineTypeOf(column.type) == "TINYINT") return FormatSql("CASE WHEN {} BETWEEN -128 AND 127 THEN {} END", raw, raw);
+  const int length = HiveLengthOf(options, column.name);
+  return length > 0 ? FormatSql("left({}, {})", raw, RawSql(std::to_string(length))) : value;
+}
+
 class FileQueryPlanner {
  public:
   FileQueryPlanner(engine::Engine& engine, dfs::FileSystem& fs, const FileQuery& query, const MarkTable& mark)
@@ -80,6 +96,8 @@ class FileQueryPlanner {
       } else if (!is_in_path && found_.format == FileFormat::kParquet) {
         value = ParquetValue(shown[i]);
       }
+      if (!is_in_path && options_.is_hive_table && !files::IsEngineFormat(found_.format))
+        value = WithinHiveType(value, shown[i], query_.options);
       planned.sql += (planned.sql.empty() ? "SELECT " : ", ") + FormatSql("{} AS {}", RawSql(value), SqlName(name));
       if (is_declared()) planned.columns.push_back(i);
     }
@@ -461,7 +479,11 @@ void DeclareFileColumn(const std::string& name, const std::string& engine_type, 
 types::Type TypeOfDefinedColumn(const catalog::Definition& definition, const catalog::DefinedColumn& column) {
   const std::string key = std::string(files::kColumnTypePrefix) + column.name;
   for (const auto& [name, value] : definition.options) {
-    if (const auto type = name == key ? types::ParseTypeText(value) : std::nullopt) return *type;
+    std::optional<types::Type> type = name == key ? types::ParseTypeText(value) : std::nullopt;
+    if (!type) continue;
+    if (const int length = HiveLengthOf(definition.options, column.name); length > 0)
+      type->modifier = types::LengthModifier(length);
+    return *type;
   }
   return types::FromEngineType(column.type);
 }
@@ -469,8 +491,11 @@ types::Type TypeOfDefinedColumn(const catalog::Definition& definition, const cat
 FileQuery FileQueryOf(const catalog::Definition& definition, const std::string& url) {
   FileQuery query{PathOfDfsUrl(url), url.substr(0, url.find('/', kDfsUrl.size())), files::FormatNamed(definition.format),
                   definition.options};
-  for (const catalog::DefinedColumn& column : definition.columns)
+  for (const catalog::DefinedColumn& column : definition.columns) {
     query.columns.push_back({column.name, TypeOfDefinedColumn(definition, column)});
+    // Hive also reads values that are too long.
+    if (HiveLengthOf(definition.options, column.name) > 0) query.columns.back().type.modifier = -1;
+  }
   return query;
 }
 

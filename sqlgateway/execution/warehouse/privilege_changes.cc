@@ -1,5 +1,6 @@
 #include "sqlgateway/execution/warehouse/privilege_changes.h"
 
+#include <algorithm>
 #include <vector>
 
 #include "common/base/try.h"
@@ -10,6 +11,9 @@ namespace tusk::sql::warehouse {
 namespace {
 
 using RightsKind = PrivilegeChange::Kind;
+
+// The definition of a managed Hive table has this attribute once its privileges have been applied to its directory.
+constexpr char kGovernsFilesAttribute[] = "user.tusk.governs_files";
 
 // A definition is read with its owner's rights only if it carries the owner's name as its author.
 Status GiveDefinition(dfs::FileSystem& files, const std::string& path, const std::string& owner) {
@@ -38,6 +42,8 @@ Status ChangeGrantee(dfs::FileSystem& files, const std::string& path, const Priv
   if (change.folder.empty()) return catalog::ChangeGranted(files, path, change.type, grantee, after).status();
   if (change.type == catalog::ObjectType::kDefinition) {
     // The files of a managed Hive table get the same change as its definition.
+    TUSK_TRY(ReapplyPrivileges(files, path, change.folder));
+    TUSK_TRY(files.SetXattr(path, {kGovernsFilesAttribute, "true"}, dfs::XattrWrite::kAny));
     TUSK_TRY(catalog::ChangeGranted(files, path, change.type, grantee, after));
     return catalog::ChangeGranted(files, change.folder, catalog::ObjectType::kTable, grantee, after).status();
   }
@@ -64,6 +70,25 @@ Status ApplyPrivilegeChange(dfs::FileSystem& files, const std::string& path, con
   if (change.kind != RightsKind::kRestrict) return ChangeGrantee(files, path, change, change.user);
   TUSK_ASSIGN(const catalog::AccessList inherited, catalog::ReadAccessList(files, path, change.type));
   for (const auto& [grantee, access] : inherited.access) TUSK_TRY(ChangeGrantee(files, path, change, grantee));
+  return OkStatus();
+}
+
+Status ReapplyPrivileges(dfs::FileSystem& files, const std::string& path, const std::string& folder) {
+  TUSK_ASSIGN(const std::vector<dfs::Xattr> attributes, files.GetXattrs(path, {}));
+  if (std::ranges::count(attributes, kGovernsFilesAttribute, &dfs::Xattr::name) == 0) return OkStatus();
+  TUSK_ASSIGN(const catalog::AccessList found, catalog::ReadAccessList(files, folder, catalog::ObjectType::kTable));
+  // Each change of privileges sets this, and a new directory lacks it.
+  if (found.keeps_owner) return OkStatus();
+  TUSK_TRY(CheckStillOwnsDirectory(files, path, folder));
+  TUSK_ASSIGN(catalog::AccessList wanted, catalog::ReadAccessList(files, path, catalog::ObjectType::kDefinition));
+  const auto apply = [&](const std::string& grantee) {
+    return catalog::ChangeGranted(files, folder, found.type, grantee,
+                                  [&](catalog::Privileges) { return wanted.granted[grantee]; });
+  };
+  TUSK_TRY(apply(catalog::kPublicGrantee));
+  for (const auto& [grantee, privileges] : wanted.granted) {
+    if (grantee != catalog::kPublicGrantee) TUSK_TRY(apply(grantee));
+  }
   return OkStatus();
 }
 

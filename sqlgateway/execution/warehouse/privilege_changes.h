@@ -16,6 +16,9 @@ catalog::Privileges GrantedAfter(const PrivilegeChange& change, const std::strin
 // `path` is the directory of a schema or table, or the file of a definition.
 Status ApplyPrivilegeChange(dfs::FileSystem& files, const std::string& path, const PrivilegeChange& change);
 
+// If the directory of a managed Hive table has been replaced since a GRANT or REVOKE, it gets the privileges of the definition.
+Status ReapplyPrivileges(dfs::FileSystem& files, const std::string& path, const std::string& folder);
+
 // Gives a definition the owner and the privileges of the one that it replaces, if there is one.
 Status CopyPrivileges(dfs::FileSystem& files, const std::string& old_path, const std::string& new_path);
 

@@ -228,7 +228,7 @@ std::vector<std::string> ParseNameList(std::string_view value) {
 }
 
 Result<FileOptions> ParseFileOptions(FileFormat format, const OptionList& list) {
-  FileOptions options{.format = format};
+  FileOptions options{.format = format, .is_hive_table = IsHiveTable(list)};
   const bool is_binary = IsEngineFormat(format) || format == FileFormat::kSequence;
   const OptionScope narrowest = is_binary                     ? OptionScope::kAll
                                 : format == FileFormat::kJson ? OptionScope::kText

@@ -63,6 +63,7 @@ struct FileOptions {
   bool sequence_values = false;
   // The fields of a line are the groups of this regular expression, in Java's syntax.
   std::string line_pattern{};
+  bool is_hive_table = false;
 };
 
 // Options whose names begin with "hive." belong to Hive's statements, and are passed over.

@@ -18,6 +18,8 @@ inline constexpr char kHiveTableOption[] = "hive.table";
 // The name of a partition's directory follows, such as day=1/hour=2. The value is where the partition is stored instead, and is
 // empty if the partition has been dropped.
 inline constexpr std::string_view kHivePartitionPrefix = "hive.partition.";
+// The engine's type does not tell the length of a varchar or a char, so an external table has it in an option for each column.
+inline constexpr std::string_view kHiveTypePrefix = "hive.type.";
 // Only another engine can read a table with this option, whose value is the error.
 inline constexpr char kUnreadableOption[] = "unreadable";
 

@@ -19,9 +19,6 @@
 namespace tusk::sql::worker {
 namespace {
 
-// The engine's type does not tell the length of a varchar or a char, so an external table has it in an option for each column.
-constexpr std::string_view kHiveTypePrefix = "hive.type.";
-
 template <class Pairs>
 std::map<std::string, std::string> EntriesWithPrefix(const Pairs& pairs, std::string_view prefix) {
   std::map<std::string, std::string> entries;
@@ -61,7 +58,7 @@ void DescribeDeltaTable(HiveTable* table) {
 
 Status DescribeHiveDefinition(Work& work, HiveTable* table) {
   const catalog::Definition& definition = *table->relation.definition;
-  const auto declared = EntriesWithPrefix(definition.options, kHiveTypePrefix);
+  const auto declared = EntriesWithPrefix(definition.options, files::kHiveTypePrefix);
   std::vector<catalog::DefinedColumn> columns = definition.columns;
   // The types of other relations are whatever their query or their files give today.
   if (!files::IsHiveTable(definition.options)) {
@@ -165,7 +162,7 @@ Result<catalog::Definition> HiveDefinitionOf(const HiveTable& table, const std::
       definition.options.emplace_back(std::string(files::kColumnTypePrefix) + column.name,
                                       types::TypeText({types::oid::kBpchar}));
     if (std::string name = hive::HiveName(column.type); name.find("char(") != std::string::npos && hive::ParseTypeName(name).ok())
-      definition.options.emplace_back(std::string(kHiveTypePrefix) + column.name, std::move(name));
+      definition.options.emplace_back(std::string(files::kHiveTypePrefix) + column.name, std::move(name));
   }
   SetHiveProperties(table.properties, &definition);
   if (table.relation.definition) {

@@ -1,5 +1,6 @@
 // Chooses the operation for a call of the metastore.
 #include "common/base/try.h"
+#include "sqlgateway/execution/warehouse/privilege_changes.h"
 #include "sqlgateway/server/worker/metastore/operations.h"
 
 namespace tusk::sql::worker {
@@ -46,6 +47,19 @@ Result<ThriftValue> RunOnPartitions(Work& work, FileChanges& files, const Served
   return std::move(list.parts.at(0));
 }
 
+// Spark overwrites a table by replacing its directory, and does not tell the metastore.
+Status ProtectNewDirectory(Work& work, const ServedTable& served) {
+  const catalog::Relation& relation = served.table.relation;
+  if (!served.table.is_external() || served.shown.type != metastore::kManagedTable || relation.owner != work.user)
+    return OkStatus();
+  const Status applied = warehouse::ReapplyPrivileges(work.catalog.files(), work.catalog.FolderOf(relation.schema, relation.name),
+                                                      served.table.location());
+  // The directory may be missing for the moment, or be another user's.
+  const bool is_not_its_own = applied.code() == Code::kNotFound || applied.code() == Code::kFailedPrecondition ||
+                              applied.code() == Code::kPermissionDenied;
+  return is_not_its_own ? OkStatus() : applied;
+}
+
 Result<ThriftValue> RunOnTable(Work& work, FileChanges& files, const Request& request) {
   using enum Operation;
   if (request.operation == kDropTable) {
@@ -54,6 +68,7 @@ Result<ThriftValue> RunOnTable(Work& work, FileChanges& files, const Request& re
   }
   if (request.operation == kAddPartitions && request.partitions.empty()) return ThriftValue::List(ThriftType::kStruct);
   TUSK_ASSIGN(const ServedTable served, OpenTable(work, request.database, request.table));
+  TUSK_TRY(ProtectNewDirectory(work, served));
   std::vector<metastore::Column> columns = served.shown.storage.columns;
   switch (request.operation) {
     case kGetTable: return ToThrift(served.shown);

@@ -30,9 +30,8 @@
 #include "sqlgateway/server/worker/operations/user_objects.h"
 #include "sqlgateway/server/worker/row_changes.h"
 #include "sqlgateway/server/worker/run_query.h"
-#include "sqlgateway/server/worker/system/dumped_options.h"
+#include "sqlgateway/server/worker/system/dumped_definition.h"
 #include "sqlgateway/server/worker/table_parts.h"
-#include "sqlgateway/storage/files/hive_table.h"
 #include "sqlgateway/storage/rowlog/dead_letters.h"
 #include "sqlgateway/storage/tables/keys.h"
 #include "sqlgateway/storage/tables/protocol_rules.h"
@@ -87,6 +86,23 @@ Status CheckOnlyNamesData(const dialect::CreateTable& create) {
                 create.source ? "Write the files with COPY ... TO, and then create the table." : "");
 }
 
+// `given` has the statement's location and format.
+Result<Outcome> RestoreDumpedFiles(Work& work, const dialect::CreateTable& create, const std::string& schema,
+                                   const catalog::Definition& given) {
+  constexpr size_t kDumpedOptions = 3;
+  Result<catalog::Definition> dumped = catalog::ParseDefinition(OptionOf(create.options, kDumpedDefinitionOption));
+  if (!dumped.ok() || dumped->kind != given.kind || dumped->format != given.format || create.options.size() != kDumpedOptions ||
+      !std::ranges::equal(dumped->columns, create.columns, {}, &catalog::DefinedColumn::name, &dialect::ColumnDefinition::name)) {
+    return Refuse(sqlstate::kInvalidTableDefinition,
+                  std::string("the option ") + kDumpedDefinitionOption + " does not fit the rest of the statement",
+                  "In a dump, change nothing but such a table's name and location.");
+  }
+  dumped->location = given.location;
+  work.transaction.Add({warehouse::NameChange::Kind::kDefine, schema, create.name.name, "", "", catalog::ToJson(*dumped), false});
+  TUSK_TRY(RestrictNewRelation(work, schema, create.name.name, catalog::ObjectType::kDefinition));
+  return Outcome{"CREATE TABLE"};
+}
+
 // Files that are there already, under a name.
 Result<Outcome> DefineFiles(Work& work, const dialect::CreateTable& create, const std::string& schema,
                             const std::string& format) {
@@ -100,13 +116,11 @@ Result<Outcome> DefineFiles(Work& work, const dialect::CreateTable& create, cons
   }
   if (definition.location.empty())
     return Refuse(sqlstate::kInvalidTableDefinition, "a table of " + format + " files needs WITH (location = 'dfs:///path')");
+  if (!OptionOf(create.options, kDumpedDefinitionOption).empty()) return RestoreDumpedFiles(work, create, schema, definition);
   for (const auto& [name, value] : create.options) {
     if (name == "format" && value == "xlsx") definition.options.emplace_back("workbook", "true");
-    if (name == "location" || name == "format") continue;
-    TUSK_ASSIGN(definition.options.emplace_back(), RestoredOption(name == "delimiter" ? "delim"
-                                                                  : name == "null"    ? "nullstr"
-                                                                                      : name,
-                                                                  value));
+    if (name != "location" && name != "format")
+      definition.options.emplace_back(name == "delimiter" ? "delim" : name == "null" ? "nullstr" : name, value);
   }
   std::vector<std::string> names;
   for (const dialect::ColumnDefinition& written : create.columns) names.push_back(written.name);
@@ -118,11 +132,7 @@ Result<Outcome> DefineFiles(Work& work, const dialect::CreateTable& create, cons
   // What cannot be read is said now, and columns that were not given are those of the files.
   work.transaction.Add(
       {warehouse::NameChange::Kind::kDefine, schema, create.name.name, "", "", catalog::ToJson(definition), false});
-  engine::Description found;
-  // A dump also has the tables that only Spark can read.
-  if (definition.columns.empty() || OptionOf(create.options, files::kUnreadableOption).empty()) {
-    TUSK_ASSIGN(found, work.engine.Describe(FormatSql("SELECT * FROM {}", SqlName(schema, create.name.name))));
-  }
+  TUSK_ASSIGN(const auto found, work.engine.Describe(FormatSql("SELECT * FROM {}", SqlName(schema, create.name.name))));
   if (definition.columns.empty()) {
     for (const engine::Column& column : found.columns) definition.columns.push_back({column.name, column.engine_type});
     work.transaction.Add(

@@ -2,6 +2,7 @@
 
 #include "common/base/try.h"
 #include "dfs/protocol/directory_owner.h"
+#include "dfs/protocol/path.h"
 #include "sqlgateway/execution/warehouse/column_grants.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
 #include "sqlgateway/execution/warehouse/privilege_changes.h"
@@ -9,6 +10,7 @@
 #include "sqlgateway/server/worker/hive/database_attributes.h"
 #include "sqlgateway/server/worker/hive/statements.h"
 #include "sqlgateway/server/worker/operations/operations.h"
+#include "sqlgateway/server/worker/settings.h"
 #include "sqlgateway/storage/catalog/stored_privileges.h"
 #include "sqlgateway/storage/files/hive_table.h"
 
@@ -93,18 +95,33 @@ Result<bool> OwnsItsDirectory(Work& work, const catalog::Relation& relation) {
   return is_separate.ok() && !OtherUserOfLocation(work, {.relation = relation});
 }
 
+// Spark overwrites a table by replacing its directory, unless it writes through Hive's classes, as for text.
+Status WarnOfReplacedDirectory(Work& work, const catalog::Definition& definition) {
+  constexpr uint16_t kSearchByOthers = 01;
+  if (definition.format != "parquet" && definition.format != "orc" && hive::ProviderOf(HivePropertiesOf(definition)).empty())
+    return OkStatus();
+  TUSK_ASSIGN(const dfs::FileStatus parent, work.catalog.files().Stat(std::string(dfs::PathParent(definition.location))));
+  if ((parent.mode & kSearchByOthers) == 0) return OkStatus();
+  work.notices.push_back(
+      {"01006", "if Spark overwrites the table, others can read the new files in " + definition.location + " for a time", "",
+       "To prevent that, close " + parent.path + " with tusk dfs -chmod or -setfacl."});
+  return OkStatus();
+}
+
 // Other engines read the files directly, so a user must learn if REVOKE does not reach them all.
 Status ExtendToHiveFiles(Work& work, const catalog::Relation& relation, warehouse::PrivilegeChange* change) {
   if (!relation.definition || !files::IsHiveTable(relation.definition->options)) return OkStatus();
   const std::string& location = relation.definition->location;
   TUSK_ASSIGN(const bool owns_directory, OwnsItsDirectory(work, relation));
   if (owns_directory) change->folder = location;
+  if (change->kind != warehouse::PrivilegeChange::Kind::kRevoke) return OkStatus();
+  if (owns_directory) TUSK_TRY(WarnOfReplacedDirectory(work, *relation.definition));
   std::string unchanged = owns_directory ? "" : location;
   for (const auto& [name, value] : relation.definition->options) {
     if (unchanged.empty() && name.starts_with(files::kHivePartitionPrefix) && !value.starts_with(location + "/"))
       unchanged = value;
   }
-  if (!unchanged.empty() && change->kind == warehouse::PrivilegeChange::Kind::kRevoke) {
+  if (!unchanged.empty()) {
     work.notices.push_back({"01006", "the files in " + unchanged + " keep their permissions, because the table does not own them",
                             "", "Change them with tusk dfs -chmod or -setfacl."});
   }
@@ -216,7 +233,11 @@ Status RestrictNewRelation(Work& work, const std::string& schema, const std::str
   if (schema == catalog::kTemporary) return OkStatus();
   warehouse::AccessControl& access = work.names.access();
   TUSK_ASSIGN(const catalog::AccessList list, access.ListOn(access.OfSchema(schema), work.state.user));
-  const bool is_public = (catalog::PrivilegesOf(list, catalog::kPublicGrantee) & catalog::privilege::kUsage) != 0;
+  // Every dump begins with these settings. It grants what PUBLIC held, but revokes nothing, because PostgreSQL needs no such step.
+  const bool is_restoring =
+      SettingOf(work.state, "row_security") == "off" && SettingOf(work.state, "check_function_bodies") == "off";
+  const bool is_public =
+      !is_restoring && (catalog::PrivilegesOf(list, catalog::kPublicGrantee) & catalog::privilege::kUsage) != 0;
   // Earlier releases stored the privileges of a schema as default entries, too.
   const auto acl = work.catalog.files().GetAcl(work.catalog.FolderOf(schema));
   if (acl.status().code() != Code::kNotFound) TUSK_TRY(acl.status());

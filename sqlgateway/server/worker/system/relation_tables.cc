@@ -5,7 +5,8 @@
 #include "sqlgateway/server/worker/system/built_in_objects.h"
 #include "sqlgateway/server/worker/system/catalog_registry.h"
 #include "sqlgateway/server/worker/system/definition_texts.h"
-#include "sqlgateway/server/worker/system/dumped_options.h"
+#include "sqlgateway/server/worker/system/dumped_definition.h"
+#include "sqlgateway/storage/files/hive_table.h"
 
 namespace tusk::sql::worker {
 namespace {
@@ -66,7 +67,14 @@ std::optional<std::vector<std::string>> RelationOptionsOf(SystemCatalog& catalog
   if (relation.kind != 'f') return std::nullopt;
   const catalog::Definition& files = *relation.source.definition;
   std::vector<std::string> options{"location=" + files.location, "format=" + files.format};
-  for (const auto& [name, value] : files.options) options.push_back(DumpedOption(name, value, options.size()));
+  const auto is_nested = [](const catalog::DefinedColumn& column) {
+    return column.type.starts_with("STRUCT(") || column.type.starts_with("MAP(");
+  };
+  if (catalog.IsDumping() && (files::IsHiveTable(files.options) || std::ranges::any_of(files.columns, is_nested))) {
+    options.push_back(std::string(kDumpedDefinitionOption) + "=" + catalog::ToJson(files));
+    return options;
+  }
+  for (const auto& [name, value] : files.options) options.push_back(name + "=" + value);
   return options;
 }
 

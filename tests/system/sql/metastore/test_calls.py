@@ -179,6 +179,14 @@ class Calls(MetastoreCase):
         self.dump_and_restore()
         self.assertEqual(self.sql("TABLE t"), [(2, "B")])
 
+    def test_a_dump_keeps_nested_columns_and_a_closed_table(self):
+        self.put(f"{self.directory}/rows", "k\3x\4y\x011\2b\n")
+        self.hive(f"CREATE EXTERNAL TABLE t (m map<string,array<string>>, s struct<a:int,b:string>) LOCATION '{self.directory}'")
+        self.sql("REVOKE ALL ON t FROM PUBLIC")
+        self.dump_and_restore()
+        self.assertEqual(self.hive("SELECT m['k'][1], s.b FROM t"), [("y", "b")])
+        self.assertRaises(psycopg.errors.InsufficientPrivilege, self.session(user="bob"), "TABLE t")
+
     def dump_and_restore(self):
         before = self.client.get_table(self.db, "t")
         dump = self.cluster.expect("pg_dump", "--table", f"{self.db}.t", self.sql.text).stdout

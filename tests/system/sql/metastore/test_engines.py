@@ -114,6 +114,32 @@ class Engines(MetastoreCase):
             self.assertRaisesRegex(psycopg.NotSupportedError, reason, self.hive, statement)
         self.assertEqual((self.spark("TABLE buckets"), self.spark("TABLE filled")), ([], [(1, 42)]))
 
+    def test_text_beyond_its_type_reads_as_in_spark(self):
+        self.put(f"{self.directory}/rows", "abcde,abcde,200\na,a,-128\n")
+        self.spark(f"CREATE EXTERNAL TABLE t (v varchar(3), c char(3), n tinyint) ROW FORMAT DELIMITED FIELDS TERMINATED BY ',' LOCATION '{self.files}{self.directory}'")
+        self.assertEqual(self.sql("TABLE t"), self.spark("TABLE t"))
+
+    def test_old_dates_are_not_shifted(self):
+        values = "1 AS id, date '0600-01-01' AS day, timestamp '1000-01-01 00:00:00' AS old, timestamp '2000-01-01 00:00:00' AS new"
+        for mode in "LEGACY", "CORRECTED":
+            self.spark(*(f"SET spark.sql.parquet.{kind}RebaseModeInWrite={mode}" for kind in ("datetime", "int96")), f"CREATE TABLE {mode} USING parquet AS SELECT {values}")
+        self.spark(f"CREATE TABLE avro STORED AS avro AS SELECT {values}")
+        self.assertEqual(self.sql("SELECT day FROM avro UNION SELECT day FROM corrected"), [(datetime.date(600, 1, 1),)])
+        self.assertEqual(self.sql("SELECT a.new::date::text, b.old::date::text FROM legacy a, corrected b"), [("2000-01-01", "1000-01-01")])
+        for column in "day", "old":
+            self.assertRaisesRegex(psycopg.NotSupportedError, "legacy calendar", self.sql, f"SELECT {column} FROM legacy")
+
+    def test_privileges_return_with_the_next_use_after_an_overwrite(self):
+        warnings = []
+        self.sql.connection.add_notice_handler(lambda notice: warnings.append(notice.message_primary))
+        for name, form in ("t", "STORED AS parquet"), ("u", "USING parquet"), ("p", "USING parquet PARTITIONED BY (k)"):
+            self.spark(f"CREATE TABLE {name} (id int, k int) {form}")
+            self.sql(f"REVOKE ALL ON {name} FROM PUBLIC; GRANT SELECT ON {name} TO bob")
+            self.assertIn("if Spark overwrites", warnings.pop())
+            self.spark(f"INSERT OVERWRITE {name} VALUES (42, 1)", f"DESCRIBE {name}")
+            self.cluster.refused("dfs", "-ls", f"/user/hive/warehouse/{self.db}.db/{name}", user="eve")
+            self.assertEqual(self.session(user="bob")(f"TABLE {name}"), [(42, 1)])
+
     def test_comparisons_ignore_the_padding_of_char(self):
         self.spark("CREATE TABLE t (id int, c char(4)) USING parquet", "INSERT INTO t VALUES (1, 'ab'), (2, 'abc')")
         self.assert_rows("hive", "t", [(1,)], "SELECT id FROM {} WHERE c = 'ab'")

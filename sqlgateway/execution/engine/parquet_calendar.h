@@ -1,0 +1,16 @@
+// Spark 2, and later versions in their legacy mode, count the days before 1582-10-15 in the Julian calendar. The engine's reader of
+// Parquet would shift them by up to ten days.
+//
+// Thread: any.
+#pragma once
+
+#include <string>
+
+#include <duckdb/common/multi_file/base_file_reader.hpp>
+
+namespace tusk::sql::engine {
+
+// Raises an error if this column of the file has such a date or timestamp.
+void RefuseJulianDates(duckdb::ClientContext& client, duckdb::BaseFileReader& file, const std::string& column);
+
+}  // namespace tusk::sql::engine
