@@ -122,14 +122,14 @@ class BroadcastHead(StepsHead):
 @dataclass
 class ReduceHead(Head):
     call: Call
-    prepare: Callable[[Any], Any] | None = None
+    as_insert: Callable[[Any], Any] | None = None
 
     def open(self, context: OperatorContext, backend: Backend) -> list[Port]:
         reduced = states.Reducing(states.Value(backend.keyed, INTERNAL + b"reduced"), self.call.open(context))
-        emit, prepare = context.emit, self.prepare
+        emit, as_insert = context.emit, self.as_insert
 
         def port(value: Any) -> None:
-            reduced.add(prepare(value) if prepare else value)
+            reduced.add(as_insert(value) if as_insert else value)
             # The next operator gets a copy, so that it cannot change the state.
             emit(copy_of(reduced.get()))
 
