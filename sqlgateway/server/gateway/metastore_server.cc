@@ -102,8 +102,8 @@ Status MetastoreServer::Serve(net::Socket& socket, bool has_room) {
             ? Answer(socket, user, call)
             : Status(Code::kResourceExhausted, "the gateway has 1000 metastore connections; close some, or use another gateway");
     TUSK_TRY(reply.ok() ? transport.Write(*reply) : transport.Write(metastore::EncodeFailure(call.header, reply.status())));
-    // A client logs in again when its connection is closed.
-    if (!has_room || (!user.must_log_in() && !user.Name().ok())) return reply.status();
+    // A client logs in again when its connection is closed. It must have been told why.
+    if (!has_room || (!reply.ok() && !user.must_log_in() && !user.Name().ok())) return reply.status();
   }
 }
 

@@ -64,15 +64,18 @@ class Doctor(unittest.TestCase):
 
     @slow
     def test_a_tablet_that_has_lost_its_files_is_reported_until_they_are_back(self):
+        # The doctor names one tablet, so the tables of other tests must keep their files.
+        others = cluster.run("tusk", "dfs", "-ls", "-C", "/tablets/tables").stdout.split()
         table = self.table("damaged")
+        [directory] = set(cluster.tusk("dfs", "-ls", "-C", "/tablets/tables").split()) - set(others)
         stop_servers()
-        cluster.tusk("dfs", "-mv", "/tablets/tables", "/tablets/aside")
+        cluster.tusk("dfs", "-mv", directory, "/tablets/aside")
         cluster.restart("down")
         self.assertIn("cannot open the tablet of damaged", await_finding("tablets-not-open")["cause"])
         self.assertGreaterEqual(total("failing"), 1)
         with self.assertRaisesRegex(exceptions.InternalServerError, r"\.sst does not exist"):
             Table(Server(cluster, 1), table.id).values()
-        cluster.tusk("dfs", "-mv", "/tablets/aside", "/tablets/tables")
+        cluster.tusk("dfs", "-mv", "/tablets/aside", directory)
         wait_until(lambda: not findings(), "the tablet is open")
         self.assertEqual(Table(Server(cluster, 1), table.id).values(), "1")
 

@@ -170,6 +170,8 @@ class Yarn(JavaTest):
         self.assertIn("on YARN", self.jar(JAR, "-Dprefixes=note", "-Dmapreduce.job.maps=1", "-files", "side.txt#note", "/lines", "/lengths", env=env).stderr)
         self.assertEqual(self.output("/lengths"), "side a\t1\nside bcd\t3\n")
         cluster.expect(HADOOP, "jar", examples_jar(), "teragen", "100000", "/rows")
+        # The only NodeManager is beside the first DataNode, which must have a replica.
+        cluster.tusk("dfs", "-setrep", "-w", "3", "/rows")
         sort = cluster.expect("tusk", "java", "org.apache.hadoop.util.RunJar", examples_jar(), "terasort", "/rows", "/sorted", env=env, timeout=900).stderr
         self.assertEqual(re.findall(r"Data-local map tasks=(\d+)", sort), re.findall(r"Launched map tasks=(\d+)", sort), sort)
         self.assertIn("Reduce output records=100000", sort)
