@@ -170,9 +170,9 @@ class Yarn(JavaTest):
         self.assertIn("on YARN", self.jar(JAR, "-Dprefixes=note", "-Dmapreduce.job.maps=1", "-files", "side.txt#note", "/lines", "/lengths", env=env).stderr)
         self.assertEqual(self.output("/lengths"), "side a\t1\nside bcd\t3\n")
         cluster.expect(HADOOP, "jar", examples_jar(), "teragen", "100000", "/rows")
-        # The only NodeManager is beside the first DataNode, which must have a replica.
-        cluster.tusk("dfs", "-setrep", "-w", "3", "/rows")
-        sort = cluster.expect("tusk", "java", "org.apache.hadoop.util.RunJar", examples_jar(), "terasort", "/rows", "/sorted", env=env, timeout=900).stderr
+        # TeraScheduler would name only one of a block's hosts, and only the first DataNode has a NodeManager.
+        words = "terasort", "-Dmapreduce.terasort.use.terascheduler=false", "/rows", "/sorted"
+        sort = cluster.expect("tusk", "java", "org.apache.hadoop.util.RunJar", examples_jar(), *words, env=env, timeout=900).stderr
         self.assertEqual(re.findall(r"Data-local map tasks=(\d+)", sort), re.findall(r"Launched map tasks=(\d+)", sort), sort)
         self.assertIn("Reduce output records=100000", sort)
         cluster.expect(HADOOP, "jar", examples_jar(), "teravalidate", "/sorted", "/report")
