@@ -154,9 +154,15 @@ void DiagnoseName(const NetFacts& facts, const DaemonFacts& daemon, std::vector<
 // A link that is slow for all who use it belongs to one machine.
 void DiagnoseSpeed(const NetFacts& facts, std::vector<Finding>* findings) {
   std::map<std::string, std::map<std::string, double>> sends, receives;  // by machine and the other end
+  std::map<std::string, std::string> networks;
+  for (const DaemonFacts& daemon : facts.daemons) {
+    if (daemon.host) networks[daemon.member.host] = daemon.host->network;
+  }
   for (const auto& [to, routes] : facts.routes) {
     for (const Route& route : routes) {
       if (route.host == to || (route.bytes_per_second == 0 && !route.stalled)) continue;
+      // Two addresses of one machine have no link between them, so their rate only shows how busy the processors are.
+      if (!networks[to].empty() && networks[to] == networks[route.host]) continue;
       sends[route.host][to] = receives[to][route.host] = route.bytes_per_second;
     }
   }

@@ -16,6 +16,7 @@ ROOT = Path(__file__).resolve().parents[4]
 NOT_RUN = ("text", "json", "mermaid")
 # Both only guard against a hang.
 COMMAND_SECONDS = 600
+QUICK_SECONDS = 3
 EVENTUALLY_SECONDS = float(os.environ.get("TUSK_TEST_EVENTUALLY", "120"))
 
 
@@ -77,16 +78,21 @@ class Shell:
 
 
 def check_command(shell: Shell, block: Block, command: str, expected: str) -> None:
-    code, output = 0, ""
+    results: list[str] = []
 
     def holds() -> bool:
-        nonlocal code, output
         code, output = shell.run(command)
+        results.append(f"ended with code {code} and printed:\n{output[-6000:]}")
         return (code == 0 or "fails" in block.modifiers) and matches(expected, output, "numbers vary" in block.modifiers)
 
-    if not poll(holds, EVENTUALLY_SECONDS if "eventually" in block.modifiers else 0, interval=0.2):
-        shown = block.text if block.language in ("sql", "python") else command
-        raise ExampleFailed(f"$ {shown}\n--- the page shows:\n{expected}--- it ended with code {code} and printed:\n{output[-6000:]}")
+    # Quick repetitions can change the result: each `tusk net check` leaves hundreds of ports in TIME_WAIT.
+    if poll(holds, QUICK_SECONDS if "eventually" in block.modifiers else 0, interval=0.4):
+        return
+    if "eventually" in block.modifiers and poll(holds, EVENTUALLY_SECONDS, interval=4):
+        return
+    shown = block.text if block.language in ("sql", "python") else command
+    first = f"--- its first run {results[0]}" if results[0] != results[-1] else ""
+    raise ExampleFailed(f"$ {shown}\n--- the page shows:\n{expected}--- it {results[-1]}{first}")
 
 
 def run_block(shell: Shell, block: Block, prefix: Path) -> int:

@@ -126,6 +126,13 @@ TEST_F(Network, OneSlowWayIsNamedByItsEnds) {
   EXPECT_EQ(Verdict(), Strings{"slow-link c to a"});
 }
 
+TEST_F(Network, AddressesOfOneMachineHaveNoLinkThatCouldBeSlow) {
+  for (DaemonFacts& daemon : facts_.daemons) daemon.host.emplace().network = daemon.member.host == "d" ? "other" : "one";
+  WayOf("a", "c").bytes_per_second = 1e6;
+  WayOf("a", "d").bytes_per_second = 1e6;
+  EXPECT_EQ(Verdict(), Strings{"slow-link d to a"});
+}
+
 TEST_F(Network, WhereAllMachinesAreBusyNobodyIsAccused) {
   for (auto& [from, routes] : facts_.routes) {
     for (Route& route : routes) route.bytes_per_second /= 200;
