@@ -54,7 +54,7 @@ tusk_library(dfs_datanode
     store/folder_lock.cc
     store/folder_probe.cc
     store/folder_sync.cc
-    store/layout.cc
+    store/journal.cc store/journal_format.cc store/journal_replay.cc store/layout.cc
     store/packed_commit.cc
     store/packed_compaction.cc
     store/packed_record.cc

@@ -36,6 +36,7 @@ tusk_fuzz(log_scan SOURCES log_scan_fuzz.cc RUNS 20000 DEPS tusk::common_storage
 tusk_fuzz(block_data SOURCES block_data_fuzz.cc RUNS 20000 DEPS tusk::common_storage tusk::dfs_datanode tusk::dfs_protocol)
 tusk_fuzz(data_requests SOURCES data_requests_fuzz.cc RUNS 3000 DEPS tusk::common_net tusk::common_storage tusk::dfs_datanode tusk::dfs_protocol)
 tusk_fuzz(hadoop_transfer SOURCES hadoop_transfer_fuzz.cc RUNS 3000 DEPS tusk::common_net tusk::common_storage tusk::dfs_datanode tusk::dfs_protocol)
+tusk_fuzz(journal SOURCES journal_fuzz.cc RUNS 5000 DEPS tusk::dfs_datanode)
 tusk_fuzz(packed_segment SOURCES packed_segment_fuzz.cc RUNS 20000 DEPS tusk::common_storage tusk::dfs_datanode)
 tusk_fuzz(http_request SOURCES http_request_fuzz.cc RUNS 3000 DEPS tusk::common_http tusk::common_net)
 tusk_fuzz(kernel_acl SOURCES kernel_acl_fuzz.cc RUNS 50000 DEPS tusk::dfs_mount)

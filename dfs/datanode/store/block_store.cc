@@ -29,6 +29,7 @@ BlockStore::BlockStore(storage::Disk& disk, Options options)
       options_(std::move(options)),
       layout_(options_.directory),
       folder_sync_(disk),
+      journal_(disk, layout_.Journal(), options_.journal_bytes),
       space_(disk, options_.directory, options_.reserved_bytes, Clock::System()),
       recycled_(disk, layout_.Recycled(), options_.recycled_bytes) {}
 
@@ -49,6 +50,7 @@ Result<std::unique_ptr<BlockStore>> BlockStore::Open(storage::Disk& disk, Option
 
 Status BlockStore::Load() {
   TUSK_TRY(recycled_.Open());
+  TUSK_TRY(ReplayJournal(disk_, layout_));
   TUSK_ASSIGN(const auto found, ScanFolder(disk_, layout_));
   TUSK_TRY(disk_.SyncDirectory(layout_.root()));  // the names of rbw and finalized
   for (const auto& replica : found) {

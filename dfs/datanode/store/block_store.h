@@ -22,6 +22,7 @@
 #include "common/storage/disk.h"
 #include "dfs/datanode/store/folder_identity.h"
 #include "dfs/datanode/store/folder_sync.h"
+#include "dfs/datanode/store/journal.h"
 #include "dfs/datanode/store/layout.h"
 #include "dfs/datanode/store/packed_store.h"
 #include "dfs/datanode/store/recycled_files.h"
@@ -57,6 +58,7 @@ class BlockStore {  // a function for each change of a replica, all under one lo
     DataNodeId node;              // whose folder a new one becomes; 0: of a new node
     StorageType storage{};        // that the folder lies on: told of each replica
     Hooks hooks;
+    uint64_t journal_bytes = 8 << 20;
   };
   struct Space {
     uint64_t capacity = 0;     // bytes of the disk that blocks may use
@@ -194,6 +196,7 @@ class BlockStore {  // a function for each change of a replica, all under one lo
   Status CheckFinalized(const Block& block);  // all of it against its checksums
   Status CheckRecovery(const Entry& entry, const Block& block, Generation oldest, uint64_t resume_at) const;
   Status SyncFolder(const std::string& folder);
+  Status RetireFromJournal(BlockId id);
   Status Reopen(OpenReplica& replica, bool files_in_finalized);
   Status Cut(OpenReplica& replica, uint64_t length);
   Status RaiseGeneration(OpenReplica& replica, Generation generation);
@@ -221,6 +224,7 @@ class BlockStore {  // a function for each change of a replica, all under one lo
   const Layout layout_;
   std::unique_ptr<FolderIdentity> identity_;
   FolderSync folder_sync_;
+  Journal journal_;
   SpaceLedger space_;
   std::unique_ptr<PackedStore> packed_;
   RecycledFiles recycled_;

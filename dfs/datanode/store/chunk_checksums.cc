@@ -34,4 +34,14 @@ std::vector<std::byte> ComputeChunks(std::span<const std::byte> data, uint64_t o
   return crcs;
 }
 
+size_t VouchedPrefix(std::span<const std::byte> chunk, uint32_t stored) {
+  size_t vouched = 0;
+  uint32_t crc = 0;
+  for (size_t i = 0; i < chunk.size(); ++i) {
+    crc = storage::Crc32c(chunk.subspan(i, 1), crc);
+    if (crc == stored) vouched = i + 1;
+  }
+  return vouched;
+}
+
 }  // namespace tusk::dfs::datanode

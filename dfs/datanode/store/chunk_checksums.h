@@ -20,4 +20,7 @@ Status VerifyChunks(std::span<const std::byte> data, uint64_t offset, uint32_t c
 // The crcs of `data`, which begins at `offset`.
 std::vector<std::byte> ComputeChunks(std::span<const std::byte> data, uint64_t offset, uint32_t chunk_bytes);
 
+// Returns the length of the longest beginning of the chunk that has this crc, or 0.
+size_t VouchedPrefix(std::span<const std::byte> chunk, uint32_t stored);
+
 }  // namespace tusk::dfs::datanode

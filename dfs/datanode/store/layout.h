@@ -8,6 +8,7 @@
 //   lock                                            flock of the process that uses the folder
 //   probe                                           written and removed to see whether the folder works
 //   scrub                                           how far the scrubber has come (scrub_cursor.h)
+//   journal                                         recent synced appends to replicas in rbw (journal.h)
 //   rbw/blk_<id>, rbw/blk_<id>_<generation>.meta    a replica being written
 //   finalized/subdir<a>/subdir<b>/...               finished ones; a, b = bits 16..20 and 8..12 of the id
 //   recycled/spare_<n>                              data files of deleted replicas, to be overwritten by new ones
@@ -50,6 +51,7 @@ class Layout {
   std::string Lock() const { return root_ + "/lock"; }
   std::string Probe() const { return root_ + "/probe"; }
   std::string Scrub() const { return root_ + "/scrub"; }
+  std::string Journal() const { return root_ + "/journal"; }
   std::string Rbw() const { return root_ + "/rbw"; }
   std::string Recycled() const { return root_ + "/recycled"; }
   std::string Packed() const { return root_ + "/packed"; }

@@ -56,6 +56,7 @@ Status BlockStore::LoadPacked() {
 
 Status BlockStore::MakeFiles(OpenReplica& replica) {
   const Block block = replica.block;
+  TUSK_TRY(RetireFromJournal(block.id));
   auto [data, stale_bytes] = recycled_.Take(layout_.RbwData(block.id));
   if (!data) {
     TUSK_ASSIGN(data, disk_.Open(layout_.RbwData(block.id), storage::OpenMode::kTruncate));

@@ -75,6 +75,7 @@ Result<ReplicaMove::Place> ReplicaMove::CopyFiles(ReplicaReader& reader) {
   TUSK_ASSIGN(const auto promise, to_.space_.Reserve(block.id, stored, 0));
   const Layout& layout = to_.layout_;
   storage::Disk& disk = to_.disk_;
+  TUSK_TRY(to_.RetireFromJournal(block.id));
   TUSK_ASSIGN(auto data, disk.Open(layout.RbwData(block.id), storage::OpenMode::kTruncate));
   TUSK_ASSIGN(auto meta, disk.Open(layout.RbwMeta(block.id, block.generation), storage::OpenMode::kTruncate));
   TUSK_TRY(CopyBytes(reader, *data, *meta));

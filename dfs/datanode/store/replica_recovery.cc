@@ -23,17 +23,6 @@ namespace {
 
 constexpr size_t kVerifyBytes = 1 << 20;
 
-// How many bytes of the chunk a crc that was stored for a part of it vouches for; 0: none.
-size_t VouchedPrefix(std::span<const std::byte> chunk, uint32_t stored) {
-  size_t vouched = 0;
-  uint32_t crc = 0;
-  for (size_t i = 0; i < chunk.size(); ++i) {
-    crc = storage::Crc32c(chunk.subspan(i, 1), crc);
-    if (crc == stored) vouched = i + 1;
-  }
-  return vouched;
-}
-
 // The bytes from the start that the stored crcs vouch for, at most `limit`. The files come from another process, perhaps from
 // before a power cut: data and checksums were written at different moments. A chunk may have grown after its crc was stored, or
 // its crc before its bytes; nothing behind the first such chunk counts.
@@ -377,9 +366,17 @@ Status BlockStore::SyncFolder(const std::string& folder) {
   return synced;
 }
 
+Status BlockStore::RetireFromJournal(BlockId id) {
+  Status retired = journal_.Retire(id);
+  if (!retired.ok()) options_.hooks.sync_failed(retired);
+  return retired;
+}
+
 Status BlockStore::Reopen(OpenReplica& replica, bool files_in_finalized) {
   const BlockId id = replica.block.id;
   const Generation generation = replica.block.generation;
+  replica.syncs = 0;
+  TUSK_TRY(RetireFromJournal(id));
   TUSK_TRY(WriteHeld(replica));
   if (replica.packed) {
     TUSK_TRY(Unpack(replica));

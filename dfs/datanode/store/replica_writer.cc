@@ -140,9 +140,25 @@ Status ReplicaWriter::Flush() {
   return StoreDeferredChecksum();
 }
 
-Status ReplicaWriter::Sync() {
-  std::lock_guard lock(replica_->mutex);
-  TUSK_TRY(CheckOwner());
+Result<bool> ReplicaWriter::SyncThroughJournal() {
+  // The first sync makes the names and all earlier bytes durable. A replica that is rarely synced is not worth a place.
+  constexpr uint64_t kSyncsBeforeJournal = 4;
+  OpenReplica& replica = *replica_;
+  const uint64_t begin = replica.synced, end = replica.block.length;
+  if (replica.syncs < kSyncsBeforeJournal || end - begin > store_.journal_.max_append_bytes()) return false;
+  if (begin == end) return true;
+  std::string data(end - begin, '\0');
+  std::string crcs(MetaFileBytes(end, replica.chunk_bytes) - MetaOffset(begin, replica.chunk_bytes), '\0');
+  const auto crc_bytes = std::as_writable_bytes(std::span(crcs));
+  if (!storage::ReadExactly(*replica.data, begin, std::as_writable_bytes(std::span(data))).ok() ||
+      !storage::ReadExactly(*replica.meta, MetaOffset(begin, replica.chunk_bytes), crc_bytes).ok())
+    return false;
+  if (replica.deferred_crc) StoreLe<uint32_t>(crc_bytes.data(), *replica.deferred_crc);
+  return store_.journal_.Commit({replica.block.id, replica.block.generation, begin, data, crcs}, {replica.data, replica.meta},
+                                [this] { return StoreDeferredChecksum(); });
+}
+
+Status ReplicaWriter::SyncFiles() {
   TUSK_TRY(store_.WriteHeld(*replica_));
   TUSK_TRY(store_.Noted(store_.CutStale(*replica_)));
   TUSK_TRY(Synced(replica_->data->Sync()));
@@ -150,6 +166,16 @@ Status ReplicaWriter::Sync() {
   TUSK_TRY(Synced(replica_->meta->Sync()));
   if (!replica_->name_synced) TUSK_TRY(Synced(store_.folder_sync_.Sync(store_.layout_.Rbw())));
   replica_->name_synced = true;
+  return OkStatus();
+}
+
+Status ReplicaWriter::Sync() {
+  std::lock_guard lock(replica_->mutex);
+  TUSK_TRY(CheckOwner());
+  const Result<bool> is_journaled = SyncThroughJournal();
+  TUSK_TRY(Synced(is_journaled.status()));
+  if (!*is_journaled) TUSK_TRY(SyncFiles());
+  ++replica_->syncs;
   const uint64_t length = replica_->block.length;
   replica_->synced = length;
   replica_->guarded_chunk.reset();

@@ -30,7 +30,7 @@ struct OpenReplica {
   std::mutex mutex;
   Block block;  // length: bytes appended
   uint32_t chunk_bytes = 0;
-  std::unique_ptr<storage::File> data, meta;
+  std::shared_ptr<storage::File> data, meta;
   uint32_t last_crc = 0;            // of the last chunk while it is short
   uint64_t writeback_at = 0;        // bytes before this were handed to the disk
   bool drop_behind = false;         // its pages do not stay in memory
@@ -40,6 +40,7 @@ struct OpenReplica {
   bool failed = false;              // a write failed: only a recovery may go on
   bool closed = false;              // finalized or deleted: look the replica up again
   bool name_synced = false;
+  uint64_t syncs = 0;  // by this writer
   // The length at the last sync. It is read without the mutex.
   std::atomic<uint64_t> synced = 0;
   // A replica that is short so far has no files: its bytes are here (packed_replicas.cc).
@@ -106,6 +107,8 @@ class ReplicaWriter {
  private:
   Status CheckOwner() const;  // with the replica's mutex held
   Status Synced(Status status) const;
+  Status SyncFiles();
+  Result<bool> SyncThroughJournal();             // false: the journal does not take it
   Result<uint64_t> FinalizeFiles(bool durable);  // bytes it takes on the disk
   Result<uint64_t> FinalizePacked(bool durable);
   Status StoreDeferredChecksum();  // after the data was synced

@@ -11,7 +11,7 @@ tusk_test(dfs_datanode_test
     folder_sync_test.cc
     hadoop_transfer_test.cc
     folders_power_cut_test.cc
-    meta_file_test.cc
+    journal_test.cc meta_file_test.cc
     open_folders_test.cc
     power_cut_test.cc
     replica_move_test.cc

@@ -36,6 +36,7 @@ class StoreFixture : public ::testing::Test {
     BlockStore::Options options;
     options.directory = kTestRoot;
     options.reserved_bytes = reserved;
+    options.journal_bytes = 24 << 10;
     options.hooks.changed = [this](ReplicaChange change, const Block& block) { events_.push_back({change, block}); };
     options.hooks.sync_failed = [this](const Status&) { ++failed_syncs_; };
     auto opened = BlockStore::Open(disk, std::move(options));

@@ -1,0 +1,117 @@
+// Whatever a sync has acknowledged survives a power cut, and whatever a flush has acknowledged survives the process.
+#include <thread>
+
+#include "tests/harness/sanitizers.h"
+#include "tests/unit/dfs/datanode/store_fixture.h"
+
+namespace tusk::dfs::datanode {
+namespace {
+
+class JournaledReplicas : public StoreFixture {
+ protected:
+  struct Log {
+    Block block;
+    std::unique_ptr<ReplicaWriter> writer{};
+    std::vector<std::byte> data{};
+    size_t synced = 0;
+  };
+
+  static void Extend(Log& log, Random& random, size_t max_bytes, bool syncs) {
+    const auto more = Pattern(random(), random.Below(max_bytes));
+    log.data.insert(log.data.end(), more.begin(), more.end());
+    ASSERT_TRUE(AppendInPieces(*log.writer, log.data, 400).ok());
+    ASSERT_TRUE((syncs ? log.writer->Sync() : log.writer->Flush()).ok());
+    if (syncs) log.synced = log.data.size();
+  }
+
+  void Step(Log& log, Random& random) {
+    if (log.writer == nullptr || random.OneIn(80)) {
+      log = {log.block, Create(log.block)};
+      Extend(log, random, 700, true);
+    } else if (random.OneIn(50)) {
+      if (random.OneIn(2)) {
+        ASSERT_TRUE(log.writer->Finalize().ok());
+      }
+      log.data.resize(random.Below(log.data.size() + 1));
+      log.block.generation = Generation(log.block.generation.value() + random.Below(2));
+      log.writer = store_->Recover(log.block, Generation(1), log.data.size(), 0).value();
+      Extend(log, random, 700, true);
+    } else {
+      Extend(log, random, random.OneIn(15) ? 3000 : 700, !random.OneIn(8));
+    }
+  }
+
+  void ExpectAtLeast(const Log& log, size_t bytes) {
+    const auto found = ReadVerified(log.block.id, log.block.generation);
+    ASSERT_TRUE(found.ok()) << found.status();
+    ASSERT_GE(found->size(), bytes);
+    ASSERT_LE(found->size(), log.data.size());
+    EXPECT_TRUE(std::equal(found->begin(), found->end(), log.data.begin()));
+  }
+};
+
+TEST_F(JournaledReplicas, KeepWhatWasAcknowledged) {
+  for (uint64_t seed = 1; seed <= sanitizers::StressCount(400) && !HasFailure(); ++seed) {
+    SCOPED_TRACE("seed " + std::to_string(seed));
+    storage::ForgetfulDisk disk(seed);
+    Random random(seed);
+    Open(disk);
+    Log logs[] = {{MakeBlock(1, 1)}, {MakeBlock(2, 1)}, {MakeBlock(3, 1)}};
+    for (uint64_t step = 3 + random.Below(200); step > 0; --step) Step(logs[step % 3], random);
+    for (Log& log : logs) log.writer.reset();
+    store_.reset();
+    if (seed % 3 == 1) disk.PowerCut();
+    if (seed % 3 == 2) disk.PowerCutLosingAll();
+    Open(disk);
+    for (const Log& log : logs) ExpectAtLeast(log, seed % 3 == 0 ? log.data.size() : log.synced);
+    store_.reset();
+    disk.PowerCutLosingAll();
+    Open(disk);
+    for (const Log& log : logs) ExpectAtLeast(log, log.synced);
+    store_.reset();
+  }
+}
+
+TEST_F(JournaledReplicas, OfConcurrentWritersSurviveCheckpoints) {
+  storage::ForgetfulDisk disk(1);
+  Open(disk);
+  std::vector<Log> logs;
+  for (uint64_t id = 1; id <= 80; ++id) logs.push_back({MakeBlock(id, 1), Create(MakeBlock(id, 1))});
+  std::vector<std::jthread> writers;
+  writers.reserve(logs.size());
+  for (Log& log : logs) {
+    writers.emplace_back([&log] {
+      Random random(log.block.id.value());
+      for (int i = 0; i < 100; ++i) Extend(log, random, 100, true);
+      log.writer.reset();
+    });
+  }
+  writers.clear();
+  store_.reset();
+  disk.PowerCutLosingAll();
+  Open(disk);
+  for (const Log& log : logs) ExpectAtLeast(log, log.data.size());
+  store_.reset();
+}
+
+TEST_F(JournaledReplicas, NeedNoSyncOfTheirOwnFiles) {
+  storage::ForgetfulDisk disk(1);
+  Random random(1);
+  Open(disk);
+  Log log{MakeBlock(1, 1), Create(MakeBlock(1, 1))};
+  for (int i = 0; i < 20; ++i) Extend(log, random, 300, true);
+  ASSERT_TRUE(Append(*log.writer, log.data.size(), Pattern(1, 10)).ok());
+  disk.FailNextSyncs(1);
+  EXPECT_FALSE(log.writer->Sync().ok());
+  EXPECT_EQ(failed_syncs_, 1);
+  log.writer.reset();
+  store_.reset();
+  disk.PowerCutLosingAll();
+  EXPECT_LT(disk.Stat(kTestRoot + "/rbw/blk_1")->size, log.data.size() / 2);
+  Open(disk);
+  ExpectAtLeast(log, log.data.size());
+  store_.reset();
+}
+
+}  // namespace
+}  // namespace tusk::dfs::datanode
