@@ -1,6 +1,7 @@
 #include "dfs/namenode/hadoop_backend.h"
 
 #include "dfs/namenode/core.h"
+#include "dfs/namenode/image/snapshots.h"
 #include "dfs/namenode/ops/apply.h"
 #include "dfs/protocol/path.h"
 
@@ -62,6 +63,14 @@ std::optional<uint16_t> HadoopBackend::ModeAboveMissingParent(const std::string&
   const auto walk = WalkPath(core->state->view(), *normal);
   if (!walk.ok() || walk->parent_exists()) return std::nullopt;
   return GetInode(core->state->view(), walk->inode()).mode;
+}
+
+bool HadoopBackend::HasRecentImage(uint64_t seconds, uint64_t entries) const {
+  const Core* const core = core_();
+  if (core == nullptr || core->snapshots == nullptr) return false;
+  const std::optional<Duration> age = core->snapshots->age();
+  return age && static_cast<uint64_t>(*age / std::chrono::seconds(1)) < seconds &&
+         core->state->applied() - core->snapshots->last_index() < entries;
 }
 
 bool HadoopBackend::IsSnapshottable(InodeId directory) const {

@@ -29,6 +29,7 @@ class HadoopBackend final : public hadoop::Backend {
   std::optional<std::string> PathOf(InodeId inode) const override;
   std::optional<uint16_t> ModeAboveMissingParent(const std::string& path) const override;
   bool IsSnapshottable(InodeId directory) const override;
+  bool HasRecentImage(uint64_t seconds, uint64_t entries) const override;
 
  private:
   const LocalService service_;

@@ -134,9 +134,13 @@ Task<Status> SetSafeMode(Call& call, const proto::NumberMessage& request, proto:
   co_return OkStatus();
 }
 
-Task<Status> SaveNamespace(Call& call, const proto::Empty&, proto::BoolResponse& response) {
-  response.set_result(true);
-  call.Begin(kSaveNamespace);
+Task<Status> SaveNamespace(Call& call, const proto::SaveNamespaceRequest& request, proto::BoolResponse& response) {
+  response.set_result(!call.backend.HasRecentImage(request.time_window(), request.tx_gap()));
+  if (response.result()) {
+    call.Begin(kSaveNamespace);
+  } else {
+    call.Begin(kSettings);  // This changes nothing, and needs a superuser too.
+  }
   return call.Run();
 }
 

@@ -58,6 +58,8 @@ class Backend {
   // Returns the mode of the deepest existing directory on the way to `path`, but only if the path's parent is missing.
   virtual std::optional<uint16_t> ModeAboveMissingParent(const std::string& path) const = 0;
   virtual bool IsSnapshottable(InodeId directory) const = 0;
+  // Whether the newest image is known to be younger than `seconds`, and to lack fewer than `entries` of the log.
+  virtual bool HasRecentImage(uint64_t seconds, uint64_t entries) const = 0;
 };
 
 }  // namespace tusk::dfs::hadoop

@@ -16,6 +16,7 @@ namespace {
 
 constexpr uint32_t kCreateFlag = 1;
 constexpr uint32_t kOverwriteFlag = 2;
+constexpr uint32_t kLazyPersistFlag = 0x10;
 constexpr int kNoLocalWriteFlag = 1, kNoLocalRackFlag = 3;
 constexpr std::chrono::milliseconds kTruncationPoll{10}, kTruncationPatience{30'000};
 
@@ -45,11 +46,10 @@ Task<Status> Create(Call& call, const proto::CreateRequest& request, proto::File
     co_return Status(Code::kUnimplemented, "cannot create " + request.src() + " with the erasure coding policy " +
                                                request.ec_policy_name() + ": Tusk only replicates; leave the policy out");
   }
-  const StoragePolicy* const policy = FindStoragePolicy(request.storage_policy());
-  if (!request.storage_policy().empty() && (policy == nullptr || policy->only_at_creation)) {
-    co_return InvalidArgument("cannot create " + request.src() + " with the storage policy " + request.storage_policy() +
-                              ": it is unknown, or can only be set on a directory");
-  }
+  const bool is_lazy = (request.create_flag() & kLazyPersistFlag) != 0;
+  const StoragePolicy* const policy = FindStoragePolicy(is_lazy ? "LAZY_PERSIST" : request.storage_policy());
+  if (!request.storage_policy().empty() && policy == nullptr)
+    co_return InvalidArgument("cannot create " + request.src() + " with the unknown storage policy " + request.storage_policy());
   if ((request.create_flag() & kCreateFlag) == 0) {
     TUSK_CO_TRY(co_await call.LookUp(request.src()));
   }

@@ -89,6 +89,7 @@ Task<Result<SavedImage>> Snapshots::Save() {
   busy_ = false;
   if (saved.ok()) {
     last_index_ = saved->applied;
+    saved_at_ = clock_.Now();
     if (saved->keep_log_from > 0 && options_.release_log) options_.release_log(saved->keep_log_from);
     LOG(INFO) << "snapshot of the namespace at entry " << saved->applied << ": " << saved->bytes << " bytes";
   }

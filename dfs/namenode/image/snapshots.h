@@ -10,6 +10,7 @@
 #include <chrono>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 
 #include "common/base/clock.h"
@@ -53,6 +54,8 @@ class Snapshots {
   }
   void Stop() { worker_.Stop(); }  // waits for one that is being written
   coordination::LogIndex last_index() const { return last_index_; }
+  // The age of the newest image, if this process has written it.
+  std::optional<Duration> age() const { return saved_at_ ? std::optional(clock_.Now() - *saved_at_) : std::nullopt; }
 
  private:
   const Clock& clock_;
@@ -62,6 +65,7 @@ class Snapshots {
   coordination::LogIndex last_index_ = 0;  // of the newest image
   coordination::LogIndex attempted_ = 0;   // when one was last due, or that of the newest image
   TimePoint last_time_;
+  std::optional<TimePoint> saved_at_;
   bool lacks_image_ = false;
   bool busy_ = false;
   WorkerPool worker_;

@@ -21,7 +21,8 @@ Status CheckPolicyOfFile(const StoragePolicy* policy, const StoragePolicy* befor
 Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::SET_STORAGE_POLICY> entry, Answer&) {
   const auto edit = entry.getSetStoragePolicy();
   TUSK_ASSIGN(Found found, FindAllowed(tx, context.who, BytesOf(edit.getPath()), {.target = kWrite}));
-  if (!found.inode.is_directory) {
+  const bool is_being_created = found.inode.under_construction && found.inode.block_count == 0;
+  if (!found.inode.is_directory && !is_being_created) {
     TUSK_TRY(CheckPolicyOfFile(FindStoragePolicy(edit.getPolicy()), FindStoragePolicy(found.inode.storage_policy)));
   }
   found.inode.storage_policy = edit.getPolicy() & kMaxStoragePolicy;

@@ -226,5 +226,13 @@ TEST_F(HadoopWriter, RecoversItsPipelineAndKeepsItsSyncedLength) {
   EXPECT_EQ(Holders("/f").size(), 3u);
 }
 
+TEST_F(HadoopWriter, GetsTheStoragePolicyOfItsLazyPersistFlag) {
+  proto::CreateRequest request = CreateOf(false);
+  request.set_create_flag(0x11);
+  EXPECT_EQ(Ask<proto::FileStatusResponse>("create", request).fs().storage_policy(), 15U);
+  EXPECT_EQ(Info("/f").storage_policy(), 15U);
+  EXPECT_EQ(AddBlock().locs_size(), 3);
+}
+
 }  // namespace
 }  // namespace tusk::dfs::hadoop
