@@ -79,6 +79,7 @@ tusk_library(dfs_namenode
     namespace/acl.cc
     namespace/delta_keys.cc
     namespace/entry_arena.cc
+    namespace/guards.cc
     namespace/history.cc
     namespace/name_filter.cc
     namespace/namespace.cc

@@ -8,6 +8,7 @@
 #include "common/base/byte_codec.h"
 #include "common/base/try.h"
 #include "dfs/namenode/namespace/acl.h"
+#include "dfs/namenode/namespace/guards.h"
 #include "dfs/namenode/namespace/quota.h"
 #include "dfs/protocol/directory_owner.h"
 #include "dfs/protocol/path.h"
@@ -96,13 +97,16 @@ void MoveUsage(Transaction& tx, InodeId id, const Inode& inode, InodeId new_pare
 }  // namespace
 
 void ChangeChildren(Transaction& tx, InodeId directory, int32_t by, int64_t time_ms, Inode* made, uint16_t unmasked) {
+  bool may_have_guard = false;
   const auto changed = tx.Change(InodeKey(directory), [&](char* record, size_t bytes) {
     CheckDecoded(ChangeChildren(record, bytes, by, time_ms), "directory");
     if (made == nullptr) return;
     const auto inherited = *ReadInherited({record, bytes});
     made->group = inherited.group;  // the directory's, as BSD has it
     if (!inherited.acl.empty() && made->symlink.empty()) InheritAcl(inherited.acl, unmasked, *made);
+    may_have_guard = inherited.has_xattrs && made->is_directory;
   });
+  if (may_have_guard) ApplyGuard(tx, *made);
   CHECK(changed) << "inode " << directory << " is named by a directory entry but has no record";
 }
 

@@ -171,7 +171,7 @@ std::optional<Inherited> ReadInherited(std::string_view directory) {
   if (record == nullptr) return std::nullopt;
   in.Text();  // name
   in.Text();  // owner
-  Inherited inherited{in.Text(), {}};
+  Inherited inherited{in.Text(), {}, (Fetch(record, kFlags) & kXattrsFlag) != 0};
   if ((Fetch(record, kFlags) & kAclFlag) != 0) inherited.acl = in.Text();
   if (!in.ok()) return std::nullopt;
   return inherited;

@@ -63,6 +63,7 @@ std::optional<InodePlace> ReadPlace(std::string_view inode);
 // What the names in a directory have of it: pieces of the record.
 struct Inherited {
   std::string_view group, acl;
+  bool has_xattrs = false;
 };
 std::optional<Inherited> ReadInherited(std::string_view directory);
 

@@ -4,6 +4,8 @@
 #include <vector>
 
 #include "common/base/try.h"
+#include "dfs/protocol/directory_guard.h"
+#include "dfs/protocol/path.h"
 #include "sqlgateway/storage/catalog/catalog.h"
 #include "sqlgateway/storage/catalog/stored_privileges.h"
 
@@ -11,9 +13,6 @@ namespace tusk::sql::warehouse {
 namespace {
 
 using RightsKind = PrivilegeChange::Kind;
-
-// The definition of a managed Hive table has this attribute once its privileges have been applied to its directory.
-constexpr char kGovernsFilesAttribute[] = "user.tusk.governs_files";
 
 // A definition is read with its owner's rights only if it carries the owner's name as its author.
 Status GiveDefinition(dfs::FileSystem& files, const std::string& path, const std::string& owner) {
@@ -42,8 +41,9 @@ Status ChangeGrantee(dfs::FileSystem& files, const std::string& path, const Priv
   if (change.folder.empty()) return catalog::ChangeGranted(files, path, change.type, grantee, after).status();
   if (change.type == catalog::ObjectType::kDefinition) {
     // The files of a managed Hive table get the same change as its definition.
-    TUSK_TRY(ReapplyPrivileges(files, path, change.folder));
-    TUSK_TRY(files.SetXattr(path, {kGovernsFilesAttribute, "true"}, dfs::XattrWrite::kAny));
+    TUSK_ASSIGN(const bool governs, GovernsFiles(files, path));
+    if (governs) TUSK_TRY(ReapplyPrivileges(files, path, change.folder));
+    TUSK_TRY(files.SetXattr(path, {dfs::kGuardAttribute, "true"}, dfs::XattrWrite::kAny));
     TUSK_TRY(catalog::ChangeGranted(files, path, change.type, grantee, after));
     return catalog::ChangeGranted(files, change.folder, catalog::ObjectType::kTable, grantee, after).status();
   }
@@ -73,9 +73,31 @@ Status ApplyPrivilegeChange(dfs::FileSystem& files, const std::string& path, con
   return OkStatus();
 }
 
-Status ReapplyPrivileges(dfs::FileSystem& files, const std::string& path, const std::string& folder) {
+Result<bool> GovernsFiles(dfs::FileSystem& files, const std::string& path) {
   TUSK_ASSIGN(const std::vector<dfs::Xattr> attributes, files.GetXattrs(path, {}));
-  if (std::ranges::count(attributes, kGovernsFilesAttribute, &dfs::Xattr::name) == 0) return OkStatus();
+  return std::ranges::count(attributes, dfs::kGuardAttribute, &dfs::Xattr::name) > 0;
+}
+
+Status GuardDirectory(dfs::FileSystem& superuser, const std::string& path, const std::string& folder) {
+  const std::string parent(dfs::PathParent(folder));
+  const dfs::Xattr shared{dfs::kGuardsAttribute, std::string(dfs::PathParent(path))};
+  const dfs::Xattr own{shared.name + "." + std::string(dfs::PathName(folder)), path};
+  TUSK_ASSIGN(const std::vector<dfs::Xattr> attributes, superuser.GetXattrs(parent, {}));
+  // A directory has room for few attributes, so tables share one unless they were renamed without their directories.
+  bool can_share = dfs::PathName(path) == dfs::PathName(folder);
+  for (const dfs::Xattr& attribute : attributes) {
+    if (!attribute.name.starts_with(shared.name) || attribute.value == shared.value) continue;
+    if (attribute.name == own.name && attribute.value == own.value) return OkStatus();
+    TUSK_ASSIGN(const bool is_in_use, superuser.Exists(attribute.value));
+    if (!is_in_use) TUSK_TRY(superuser.RemoveXattr(parent, attribute.name));
+    if (is_in_use && (attribute.name == shared.name || attribute.name == own.name)) can_share = false;
+  }
+  if (can_share && std::ranges::count(attributes, shared.value, &dfs::Xattr::value) > 0) return OkStatus();
+  return superuser.SetXattr(parent, can_share ? shared : own, dfs::XattrWrite::kAny)
+      .WithContext("cannot keep " + folder + " closed");
+}
+
+Status ReapplyPrivileges(dfs::FileSystem& files, const std::string& path, const std::string& folder) {
   TUSK_ASSIGN(const catalog::AccessList found, catalog::ReadAccessList(files, folder, catalog::ObjectType::kTable));
   // Each change of privileges sets this, and a new directory lacks it.
   if (found.keeps_owner) return OkStatus();

@@ -16,7 +16,11 @@ catalog::Privileges GrantedAfter(const PrivilegeChange& change, const std::strin
 // `path` is the directory of a schema or table, or the file of a definition.
 Status ApplyPrivilegeChange(dfs::FileSystem& files, const std::string& path, const PrivilegeChange& change);
 
-// If the directory of a managed Hive table has been replaced since a GRANT or REVOKE, it gets the privileges of the definition.
+// Whether the definition at `path` is that of a managed Hive table whose privileges have been applied to its directory.
+Result<bool> GovernsFiles(dfs::FileSystem& files, const std::string& path);
+// Makes such a definition the guard of the directory (dfs/protocol/directory_guard.h).
+Status GuardDirectory(dfs::FileSystem& superuser, const std::string& path, const std::string& folder);
+// If the directory has been replaced since a GRANT or REVOKE, it and its files get all privileges of such a definition.
 Status ReapplyPrivileges(dfs::FileSystem& files, const std::string& path, const std::string& folder);
 
 // Gives a definition the owner and the privileges of the one that it replaces, if there is one.

@@ -52,8 +52,13 @@ Status ProtectNewDirectory(Work& work, const ServedTable& served) {
   const catalog::Relation& relation = served.table.relation;
   if (!served.table.is_external() || served.shown.type != metastore::kManagedTable || relation.owner != work.user)
     return OkStatus();
-  const Status applied = warehouse::ReapplyPrivileges(work.catalog.files(), work.catalog.FolderOf(relation.schema, relation.name),
-                                                      served.table.location());
+  const std::string definition = work.catalog.FolderOf(relation.schema, relation.name);
+  TUSK_ASSIGN(const bool governs, warehouse::GovernsFiles(work.catalog.files(), definition));
+  if (!governs) return OkStatus();
+  Status applied = warehouse::ReapplyPrivileges(work.catalog.files(), definition, served.table.location());
+  // The table or its schema may have been renamed since the REVOKE.
+  TUSK_ASSIGN(const auto gateway, work.names.FilesOfGateway());
+  if (applied.ok()) applied = warehouse::GuardDirectory(*gateway, definition, served.table.location());
   // The directory may be missing for the moment, or be another user's.
   const bool is_not_its_own = applied.code() == Code::kNotFound || applied.code() == Code::kFailedPrecondition ||
                               applied.code() == Code::kPermissionDenied;

@@ -95,19 +95,6 @@ Result<bool> OwnsItsDirectory(Work& work, const catalog::Relation& relation) {
   return is_separate.ok() && !OtherUserOfLocation(work, {.relation = relation});
 }
 
-// Spark overwrites a table by replacing its directory, unless it writes through Hive's classes, as for text.
-Status WarnOfReplacedDirectory(Work& work, const catalog::Definition& definition) {
-  constexpr uint16_t kSearchByOthers = 01;
-  if (definition.format != "parquet" && definition.format != "orc" && hive::ProviderOf(HivePropertiesOf(definition)).empty())
-    return OkStatus();
-  TUSK_ASSIGN(const dfs::FileStatus parent, work.catalog.files().Stat(std::string(dfs::PathParent(definition.location))));
-  if ((parent.mode & kSearchByOthers) == 0) return OkStatus();
-  work.notices.push_back(
-      {"01006", "if Spark overwrites the table, others can read the new files in " + definition.location + " for a time", "",
-       "To prevent that, close " + parent.path + " with tusk dfs -chmod or -setfacl."});
-  return OkStatus();
-}
-
 // Other engines read the files directly, so a user must learn if REVOKE does not reach them all.
 Status ExtendToHiveFiles(Work& work, const catalog::Relation& relation, warehouse::PrivilegeChange* change) {
   if (!relation.definition || !files::IsHiveTable(relation.definition->options)) return OkStatus();
@@ -115,7 +102,10 @@ Status ExtendToHiveFiles(Work& work, const catalog::Relation& relation, warehous
   TUSK_ASSIGN(const bool owns_directory, OwnsItsDirectory(work, relation));
   if (owns_directory) change->folder = location;
   if (change->kind != warehouse::PrivilegeChange::Kind::kRevoke) return OkStatus();
-  if (owns_directory) TUSK_TRY(WarnOfReplacedDirectory(work, *relation.definition));
+  if (owns_directory) {
+    TUSK_ASSIGN(const auto gateway, work.names.FilesOfGateway());
+    TUSK_TRY(warehouse::GuardDirectory(*gateway, work.catalog.FolderOf(relation.schema, relation.name), location));
+  }
   std::string unchanged = owns_directory ? "" : location;
   for (const auto& [name, value] : relation.definition->options) {
     if (unchanged.empty() && name.starts_with(files::kHivePartitionPrefix) && !value.starts_with(location + "/"))
