@@ -7,10 +7,14 @@
 #include <string>
 
 #include <duckdb/common/multi_file/base_file_reader.hpp>
+#include <duckdb/function/function_set.hpp>
 
 namespace tusk::sql::engine {
 
 // Raises an error if this column of the file has such a date or timestamp.
 void RefuseJulianDates(duckdb::ClientContext& client, duckdb::BaseFileReader& file, const std::string& column);
+
+// Makes one of the engine's own scans of Parquet files do that for the columns that it reads.
+void AddCalendarCheck(duckdb::TableFunctionSet& scan);
 
 }  // namespace tusk::sql::engine

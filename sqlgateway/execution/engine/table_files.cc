@@ -177,7 +177,8 @@ class TableReader final : public duckdb::MultiFileReader {
     const FileMatch match = MatchFileColumns(table_.snapshot->metadata, columns, *reader.reader);
     for (const duckdb::ColumnIndex& column : column_ids) {
       const idx_t id = column.GetPrimaryIndex();
-      if (id < table_.snapshot->metadata.fields.size() && match.columns[id].type.IsTemporal())
+      if (id < table_.snapshot->metadata.fields.size() &&
+          (match.columns[id].type.IsTemporal() || match.columns[id].type.IsNested()))
         RefuseJulianDates(context, *reader.reader, match.columns[id].GetIdentifierName());
     }
     // A cast keeps the time zone of the connection that binds it.

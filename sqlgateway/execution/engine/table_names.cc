@@ -14,6 +14,7 @@
 #include <duckdb/parser/tableref/table_function_ref.hpp>
 #include "common/base/random.h"
 #include "sqlgateway/execution/engine/errors.h"
+#include "sqlgateway/execution/engine/parquet_calendar.h"
 #include "sqlgateway/execution/engine/pruning/planned_reads.h"
 #include "sqlgateway/execution/engine/table_files.h"
 #include "sqlgateway/execution/engine/text_scan.h"
@@ -102,6 +103,7 @@ void TableNames::Serve(duckdb::DatabaseInstance& database) {
     return found->second;
   };
   loader.RegisterFunction(MakeTableScan(loader.GetTableFunction(Identifier("parquet_scan")).functions, find, true));
+  for (const char* scan : {"read_parquet", "parquet_scan"}) AddCalendarCheck(loader.GetTableFunction(Identifier(scan)).functions);
   AddFileScans(database, files_, find);
   AddLogOptimizer(database);
   // Before DuckDB's own, which go by the ends of names.

@@ -41,6 +41,20 @@ bool LooksWestern(std::string_view bytes) {
   return decoder.ok() && decoder->Decode(bytes, /*last=*/true, &decoded).ok();
 }
 
+// At such a quote, Hive's OpenCSVSerde either fails or joins this field with the next ones.
+Status CheckQuotesArePaired(const text::CsvRecord& record, const text::CsvDialect& dialect) {
+  for (const text::CsvField& field : record) {
+    if (field.quoted || field.text.find(dialect.quote) == std::string_view::npos) continue;
+    size_t quotes = 0;
+    for (size_t i = 0; i < field.text.size(); i += field.text[i] == dialect.escape ? 2 : 1)
+      quotes += field.text[i] == dialect.quote;
+    if (quotes % 2 == 0) continue;
+    return Refuse(sqlstate::kBadCopyFormat, "the field " + text::QuoteValue(field.text) + " has an unpaired quote",
+                  "Quote the field, or give the table another quote character.");
+  }
+  return OkStatus();
+}
+
 Status MatchCsvFile(const TextScanSchema& schema, ScannedFile* file) {
   const TextTable& table = schema.table;
   const bool is_inferred = table.origin == ColumnOrigin::kInferred && table.format == files::FileFormat::kCsv;
@@ -191,6 +205,8 @@ Result<bool> TextRowReader::ReadCsvRow(size_t row) {
   }
   if (!is_valid_utf8_) TUSK_TRY(CheckEncoding(rest.substr(0, parse.bytes)));
   const files::FileOptions& options = schema_.options;
+  if (options.lenient && layout.dialect.quote != 0 && layout.dialect.escape != 0)
+    TUSK_TRY(CheckQuotesArePaired(record_, layout.dialect));
   if (record_.size() != layout.width && !options.lenient && !(options.null_padding && record_.size() < layout.width)) {
     if (const Status fits = text::CheckCsvWidth(record_, layout.width); !fits.ok()) {
       return Refuse(sqlstate::kBadCopyFormat, fits.message(),

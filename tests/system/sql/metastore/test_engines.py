@@ -129,16 +129,36 @@ class Engines(MetastoreCase):
         for column in "day", "old":
             self.assertRaisesRegex(psycopg.NotSupportedError, "legacy calendar", self.sql, f"SELECT {column} FROM legacy")
 
-    def test_privileges_return_with_the_next_use_after_an_overwrite(self):
-        warnings = []
-        self.sql.connection.add_notice_handler(lambda notice: warnings.append(notice.message_primary))
-        for name, form in ("t", "STORED AS parquet"), ("u", "USING parquet"), ("p", "USING parquet PARTITIONED BY (k)"):
-            self.spark(f"CREATE TABLE {name} (id int, k int) {form}")
-            self.sql(f"REVOKE ALL ON {name} FROM PUBLIC; GRANT SELECT ON {name} TO bob")
-            self.assertIn("if Spark overwrites", warnings.pop())
-            self.spark(f"INSERT OVERWRITE {name} VALUES (42, 1)", f"DESCRIBE {name}")
-            self.cluster.refused("dfs", "-ls", f"/user/hive/warehouse/{self.db}.db/{name}", user="eve")
+    def test_old_dates_are_not_shifted_in_nested_columns_or_by_path(self):
+        values = "1 AS id, date '0600-01-01' AS day, array(named_struct('d', date '0600-01-01')) AS list, map('k', date '0600-01-01') AS pairs, array(date '2000-01-01') AS new"
+        self.spark("SET spark.sql.parquet.datetimeRebaseModeInWrite=LEGACY", f"CREATE TABLE t USING parquet AS SELECT {values}",
+                   "SET spark.sql.parquet.datetimeRebaseModeInWrite=CORRECTED")
+        files = f"'dfs:///user/hive/warehouse/{self.db}.db/t/*.parquet'"
+        for source in "t", files, f"read_parquet({files})":
+            self.assertEqual(self.sql(f"SELECT id, new FROM {source}"), [(1, [datetime.date(2000, 1, 1)])])
+            for query in "list FROM {}", "pairs FROM {}", "min(day) FROM {}", "id FROM {} WHERE day = '0600-01-01'":
+                with self.subTest(query.format(source)):
+                    self.assertRaisesRegex(psycopg.NotSupportedError, "legacy calendar", self.sql, "SELECT " + query.format(source))
+
+    def test_privileges_outlast_an_overwrite(self):
+        for directory, name, form in ("t", "t", "STORED AS parquet"), ("u", "renamed", "USING parquet"), ("p", "p", "USING parquet PARTITIONED BY (k)"):
+            self.spark(f"CREATE TABLE {directory} (id int, k int) {form}")
+            self.sql(f"REVOKE ALL ON {directory} FROM PUBLIC; GRANT SELECT ON {directory} TO bob")
+            if name != directory:
+                self.sql(f"ALTER TABLE {directory} RENAME TO {name}")
+            self.spark(f"INSERT OVERWRITE {name} VALUES (42, 1)")
+            self.cluster.tusk("dfs", "-ls", f"/user/hive/warehouse/{self.db}.db/{directory}", user="bob")
+            self.cluster.refused("dfs", "-ls", f"/user/hive/warehouse/{self.db}.db/{directory}", user="eve")
             self.assertEqual(self.session(user="bob")(f"TABLE {name}"), [(42, 1)])
+        self.sql("GRANT SELECT ON t TO PUBLIC")
+        self.spark("INSERT OVERWRITE t VALUES (1, 1)", "CREATE TABLE other USING parquet AS TABLE t")
+        self.cluster.tusk("dfs", "-ls", f"/user/hive/warehouse/{self.db}.db/t", f"/user/hive/warehouse/{self.db}.db/other", user="eve")
+
+    def test_a_quote_that_hive_pairs_across_fields_is_an_error(self):
+        self.put(f"{self.directory}/rows", 'ab"c,d"e,f\n')
+        self.spark(f"CREATE EXTERNAL TABLE t (a string, b string) ROW FORMAT SERDE 'org.apache.hadoop.hive.serde2.OpenCSVSerde' LOCATION '{self.files}{self.directory}'")
+        self.assertEqual(self.spark("SELECT b FROM t"), [("f",)])
+        self.assertRaisesRegex(psycopg.Error, "unpaired quote", self.sql, "SELECT b FROM t")
 
     def test_comparisons_ignore_the_padding_of_char(self):
         self.spark("CREATE TABLE t (id int, c char(4)) USING parquet", "INSERT INTO t VALUES (1, 'ab'), (2, 'abc')")
