@@ -1,7 +1,11 @@
 #include "ingest/write_api/append_calls.h"
 
+#include <glog/logging.h>
+
+#include <boost/asio/post.hpp>
 #include <deque>
 
+#include "common/base/try.h"
 #include "common/base/units.h"
 #include "ingest/write_api/connection.h"
 
@@ -9,231 +13,160 @@ namespace tusk::sql::ingest {
 namespace {
 
 constexpr uint64_t kMaxKeptBytes = 64 * kMiB;  // by a thread's message, each of whose strings stays as large as it ever was
-constexpr size_t kMaxUnanswered = 1000;
+constexpr size_t kMaxUnanswered = 1000, kMaxBytesPackedOnLoop = 64 << 10;
 constexpr uint64_t kMaxUnansweredBytes = 32 * kMiB;
 
-// What the queue gives back for an operation.
-struct Event {
-  std::function<void(bool ok)> then;
-};
+// Returns the request if it has to wait for the DFS or the engine.
+std::unique_ptr<api::AppendRowsRequest> TryTakeRequest(Connection& connection, const std::string& bytes,
+                                                       const Connection::Reply& reply) {
+  // Each row is a string, and allocating them would take longer than packing them.
+  thread_local api::AppendRowsRequest request;
+  thread_local uint64_t parsed_bytes = 0;
+  std::unique_ptr<api::AppendRowsRequest> waiting;
+  if (!request.ParseFromString(bytes)) {
+    const Refusal refusal{.message = "The bytes are no AppendRowsRequest."};
+    api::AppendRowsResponse response;
+    *response.mutable_error() = ToMessage(refusal, "");
+    reply(std::move(response), refusal);
+  } else if (!connection.TryTakeWithoutBlocking(request, bytes.size(), reply)) {
+    waiting = std::make_unique<api::AppendRowsRequest>(std::move(request));
+  }
+  parsed_bytes += bytes.size();
+  if (parsed_bytes > kMaxKeptBytes) {
+    parsed_bytes = 0;
+    request = api::AppendRowsRequest();
+  }
+  return waiting;
+}
 
 }  // namespace
 
-// Lives as long as an operation or an answer is on its way.
-class AppendCalls::Call : public std::enable_shared_from_this<Call> {
+class AppendCalls::Call {
  public:
-  explicit Call(AppendCalls& calls) : calls_(calls) {}
-  ~Call() {
-    if (connection_) calls_.metrics_.connections.Decrement();
-    connection_.reset();
-    const std::lock_guard lock(calls_.mutex_);
-    calls_.calls_.erase(this);
-    calls_.ended_.notify_all();
-  }
+  Call(AppendCalls& calls, serve::GrpcCall& call, const std::string& user)
+      : calls_(calls), call_(call), connection_(calls.tables_, user), answered_(call.link().loop) {}
 
-  void Listen() {
-    calls_.service_.RequestAppendRows(&context_, &stream_, &calls_.queue_, &calls_.queue_, Then(&read_, &Call::OnBegun));
-  }
-
-  // Reads no more. One that has not moved since is given up: its client reads nothing.
-  void End(const Refusal& why, TimePoint if_still_since) {
-    const std::lock_guard lock(mutex_);
-    const bool waits_for_table = !slots_.empty() && !writing_;
-    if (!connection_ || moved_ > if_still_since || (waits_for_table && if_still_since != TimePoint::max())) return;
-    if (writing_ && if_still_since != TimePoint::max()) context_.TryCancel();
-    if (!status_) status_ = ToGrpc(why, "");
-    Advance();
+  Task<grpc::Status> Run() {
+    while (!status_) {
+      const Status taken = co_await TakeNext();
+      if (!taken.ok() && !status_) status_ = serve::ToGrpc(taken);
+    }
+    // The tables have pointers to the slots.
+    while (!slots_.empty()) co_await answered_.WaitUntil(TimePoint::max());
+    co_return *status_;
   }
 
  private:
   struct Slot {
     uint64_t bytes = 0;
     TimePoint arrived{};
-    std::optional<grpc::ByteBuffer> response{};
+    std::string response{};
     std::optional<grpc::Status> ends{};  // the call, instead
+    bool is_answered = false;
   };
 
-  void* Then(Event* event, void (Call::*handle)(bool)) {
-    event->then = [self = shared_from_this(), handle](bool ok) { (*self.*handle)(ok); };
-    return event;
+  void End(Refusal::Kind kind, std::string message) { status_ = ToGrpc({kind, std::move(message)}, ""); }
+
+  Task<Status> TakeNext() {
+    while (slots_.size() >= kMaxUnanswered || unanswered_bytes_ >= kMaxUnansweredBytes)
+      co_await answered_.WaitUntil(TimePoint::max());
+    TUSK_CO_TRY(co_await call_.AwaitRoom());
+    std::string bytes;
+    // Each answer that is sent begins this time again.
+    const Result<bool> read = co_await call_.Read(&bytes, calls_.idle_timeout_);
+    if (status_) co_return OkStatus();
+    if (read.status().code() == Code::kDeadlineExceeded) {
+      // After these words Java's library connects again without counting a failure.
+      if (slots_.empty())
+        End(Refusal::Kind::kAborted,
+            "Closing the stream because it has been inactive for " + FormatDuration(calls_.idle_timeout_) + ".");
+      co_return OkStatus();
+    }
+    if (read.status().code() == Code::kUnavailable) End(Refusal::Kind::kUnavailable, "The server is stopping; connect again.");
+    TUSK_CO_TRY(read.status());
+    const std::optional<Refusal> revoked = calls_.service_.RefusalIfRevoked(call_);
+    if (revoked) status_ = ToGrpc(*revoked, "");
+    if (!*read) status_ = grpc::Status::OK;
+    if (!status_) co_await Take(&bytes);
+    co_return OkStatus();
   }
 
-  void OnBegun(bool ok) {
-    if (!ok) return;
-    calls_.Listen();
-    auto user = calls_.service_.UserOf(context_);
-    if (calls_.metrics_.connections.Value() >= static_cast<double>(calls_.max_calls_))
-      user = Refusal{Refusal::Kind::kResourceExhausted,
-                     "The server has as many connections as ingest.max_connections allows; let one serve several tables.",
-                     {},
-                     std::chrono::seconds(1)};
-    const std::lock_guard lock(mutex_);
-    moved_ = Clock::System().Now();
-    if (const auto* refusal = std::get_if<Refusal>(&user)) {
-      calls_.metrics_.Refused(refusal->kind);
-      status_ = ToGrpc(*refusal, "");
-    } else {
-      connection_.emplace(calls_.tables_, std::get<0>(user));
-      calls_.metrics_.connections.Increment();
-    }
-    Advance();
-  }
-
-  void OnRead(bool ok) {
-    const auto slot = std::make_shared<Slot>(Slot{ok ? read_bytes_.Length() : 0, Clock::System().Now()});
-    const auto revoked = ok ? calls_.service_.RefusalIfRevoked(context_) : std::nullopt;
-    if (const std::lock_guard lock(mutex_); !ok || revoked || status_) {
-      if (!status_) status_ = revoked ? ToGrpc(*revoked, "") : grpc::Status::OK;
-      return Advance();
-    } else {
-      slots_.push_back(slot);
-      unanswered_bytes_ += slot->bytes;
-      moved_ = slot->arrived;
-    }
-    const Connection::Reply reply = [self = shared_from_this(), slot](api::AppendRowsResponse response,
-                                                                      const std::optional<Refusal>& refusal) {
-      self->OnAnswer(*slot, response, refusal);
+  Task<void> Take(const std::string* bytes) {
+    const Connection::Reply reply = AddSlot(bytes->size());
+    std::unique_ptr<api::AppendRowsRequest> waiting;
+    const auto pack = [&] {
+      waiting = TryTakeRequest(connection_, *bytes, reply);
+      return OkStatus();
     };
-    // Each row is a string, and allocating them would take longer than packing them.
-    thread_local api::AppendRowsRequest request;
-    if (!grpc::SerializationTraits<api::AppendRowsRequest>::Deserialize(&read_bytes_, &request).ok()) {
-      const Refusal refusal{.message = "The bytes are no AppendRowsRequest."};
-      api::AppendRowsResponse response;
-      *response.mutable_error() = ToMessage(refusal, "");
-      reply(std::move(response), refusal);
-      return OnTaken();
+    const auto wait = [&] {
+      connection_.Take(*waiting, bytes->size(), reply);
+      return OkStatus();
+    };
+    Status ran;
+    if (bytes->size() <= kMaxBytesPackedOnLoop) {
+      ran = pack();
+    } else {
+      ran = co_await calls_.packing_pool_.Run(pack);
     }
-    const bool taken = connection_->TryTakeWithoutBlocking(request, slot->bytes, reply);
-    if (!taken) waiting_request_ = std::make_unique<api::AppendRowsRequest>(std::move(request));
-    if (thread_local uint64_t parsed_bytes = 0; (parsed_bytes += slot->bytes) > kMaxKeptBytes) {
-      parsed_bytes = 0;
-      request = api::AppendRowsRequest();
+    if (waiting != nullptr) ran = co_await calls_.blocking_pool_.Run(wait);
+    CHECK(ran.ok()) << "the pools outlast the calls, and have room for a job of each";
+  }
+
+  Connection::Reply AddSlot(size_t bytes) {
+    Slot* const slot = &slots_.emplace_back(Slot{bytes, Clock::System().Now()});
+    unanswered_bytes_ += bytes;
+    return [this, slot](const api::AppendRowsResponse& response, const std::optional<Refusal>& refusal) {
+      if (refusal) calls_.metrics_.Refused(refusal->kind);
+      calls_.metrics_.append_seconds.Observe(std::chrono::duration<double>(Clock::System().Now() - slot->arrived).count());
+      slot->response = response.SerializeAsString();
+      if (refusal && refusal->ends_connection()) slot->ends = ToGrpc(*refusal, response.write_stream());
+      asio::post(call_.link().loop, [this, slot] { OnAnswer(*slot); });
+    };
+  }
+
+  void OnAnswer(Slot& answered) {
+    answered.is_answered = true;
+    answered.bytes += answered.response.size();
+    unanswered_bytes_ += answered.response.size();
+    for (; !slots_.empty() && slots_.front().is_answered; slots_.pop_front()) {
+      const Slot& slot = slots_.front();
+      unanswered_bytes_ -= slot.bytes;
+      if (slot.ends && !has_given_up_) {
+        has_given_up_ = true;
+        status_ = slot.ends;
+        call_.StopReading();
+      }
+      if (!has_given_up_) call_.Send(slot.response);
     }
-    if (taken) return OnTaken();
-    calls_.blocking_pool_.Submit([self = shared_from_this(), slot, reply] {
-      self->connection_->Take(*self->waiting_request_, slot->bytes, reply);
-      self->OnTaken();
-    });
-  }
-
-  void OnTaken() {
-    waiting_request_.reset();
-    read_bytes_.Clear();
-    const std::lock_guard lock(mutex_);
-    reading_ = false;
-    Advance();
-  }
-
-  void OnAnswer(Slot& slot, const api::AppendRowsResponse& response, const std::optional<Refusal>& refusal) {
-    if (refusal) calls_.metrics_.Refused(refusal->kind);
-    calls_.metrics_.append_seconds.Observe(std::chrono::duration<double>(Clock::System().Now() - slot.arrived).count());
-    const grpc::Slice bytes(response.SerializeAsString());
-    const std::lock_guard lock(mutex_);
-    if (refusal && refusal->ends_connection()) slot.ends = ToGrpc(*refusal, response.write_stream());
-    slot.bytes += bytes.size();
-    unanswered_bytes_ += bytes.size();
-    slot.response.emplace(&bytes, 1);
-    Advance();
-  }
-
-  void OnWritten(bool ok) {
-    const std::lock_guard lock(mutex_);
-    writing_ = false;
-    moved_ = Clock::System().Now();
-    unanswered_bytes_ -= slots_.front()->bytes;
-    slots_.pop_front();
-    if (!ok) GiveUp(grpc::Status::CANCELLED);
-    Advance();
-  }
-
-  void OnFinished(bool) {}
-
-  void GiveUp(const grpc::Status& status) {
-    status_ = status;
-    slots_.clear();
-  }
-
-  // Begins what can begin: gRPC allows one read and one write at a time.
-  void Advance() {
-    if (finished_) return;
-    if (!writing_ && !slots_.empty() && slots_.front()->ends) GiveUp(grpc::Status(*slots_.front()->ends));
-    if (!writing_ && !slots_.empty() && slots_.front()->response) {
-      writing_ = true;
-      moved_ = Clock::System().Now();  // the wait for the table was not the client's
-      stream_.Write(*slots_.front()->response, Then(&written_, &Call::OnWritten));
-    }
-    if (status_ && slots_.empty()) {
-      finished_ = true;
-      stream_.Finish(*status_, Then(&written_, &Call::OnFinished));
-    } else if (!status_ && !reading_ && slots_.size() < kMaxUnanswered && unanswered_bytes_ < kMaxUnansweredBytes) {
-      reading_ = true;
-      stream_.Read(&read_bytes_, Then(&read_, &Call::OnRead));
-    }
+    answered_.NotifyAll();
   }
 
   AppendCalls& calls_;
-  grpc::ServerContext context_;
-  // Of bytes: with messages gRPC takes one that it cannot parse for the end of the requests.
-  grpc::ServerAsyncReaderWriter<grpc::ByteBuffer, grpc::ByteBuffer> stream_{&context_};
-  Event read_, written_;
-  std::optional<Connection> connection_;
-  grpc::ByteBuffer read_bytes_;
-  std::unique_ptr<api::AppendRowsRequest> waiting_request_;
-
-  std::mutex mutex_;
-  std::deque<std::shared_ptr<Slot>> slots_;  // requests whose answers are not written
+  serve::GrpcCall& call_;
+  Connection connection_;
+  Wakeup answered_;
+  std::deque<Slot> slots_;  // requests whose answers are not sent
   uint64_t unanswered_bytes_ = 0;
-  bool reading_ = false;  // until the request is taken
-  bool writing_ = false, finished_ = false;
+  bool has_given_up_ = false;
   std::optional<grpc::Status> status_;  // with which it ends, behind the answers
-  TimePoint moved_{};
 };
 
-AppendCalls::AppendCalls(Service& service, grpc::ServerCompletionQueue& queue, Tables& tables, IngestMetrics& metrics,
-                         size_t max_calls)
-    : service_(service), queue_(queue), tables_(tables), metrics_(metrics), max_calls_(max_calls) {
-  Listen();
-  for (unsigned i = 0; i < std::max(2u, std::thread::hardware_concurrency()); ++i) {
-    threads_.emplace_back([this] {
-      void* event = nullptr;
-      for (bool ok = false; queue_.Next(&event, &ok);) std::exchange(static_cast<Event*>(event)->then, nullptr)(ok);
-    });
+Task<grpc::Status> AppendCalls::Serve(serve::GrpcCall* call) {
+  auto user = service_.UserOf(*call);
+  if (metrics_.connections.Value() >= static_cast<double>(max_calls_))
+    user = Refusal{Refusal::Kind::kResourceExhausted,
+                   "The server has as many connections as ingest.max_connections allows; let one serve several tables.",
+                   {},
+                   std::chrono::seconds(1)};
+  if (const auto* refusal = std::get_if<Refusal>(&user)) {
+    metrics_.Refused(refusal->kind);
+    co_return ToGrpc(*refusal, "");
   }
-}
-
-AppendCalls::~AppendCalls() {
-  std::unique_lock lock(mutex_);
-  ended_.wait(lock, [this] { return calls_.empty(); });
-  lock.unlock();
-  blocking_pool_.Stop();
-  queue_.Shutdown();
-  for (std::thread& thread : threads_) thread.join();
-}
-
-void AppendCalls::Listen() {
-  const auto call = std::make_shared<Call>(*this);
-  if (const std::lock_guard lock(mutex_); true) calls_[call.get()] = call;
-  call->Listen();
-}
-
-std::vector<std::shared_ptr<AppendCalls::Call>> AppendCalls::Calls() {
-  std::vector<std::shared_ptr<Call>> calls;
-  const std::lock_guard lock(mutex_);
-  for (const auto& [key, known] : calls_) {
-    if (auto call = known.lock()) calls.push_back(std::move(call));
-  }
-  return calls;
-}
-
-void AppendCalls::EndIdle(std::chrono::milliseconds idle) {
-  // After these words Java's library connects again without counting a failure.
-  const Refusal why{Refusal::Kind::kAborted, "Closing the stream because it has been inactive for " + FormatDuration(idle) + "."};
-  for (const auto& call : Calls()) call->End(why, Clock::System().Now() - idle);
-}
-
-void AppendCalls::EndAll() {
-  for (const auto& call : Calls())
-    call->End({Refusal::Kind::kUnavailable, "The server is stopping; connect again."}, TimePoint::max());
+  metrics_.connections.Increment();
+  Call running(*this, *call, std::get<0>(user));
+  grpc::Status status = co_await running.Run();
+  metrics_.connections.Decrement();
+  co_return status;
 }
 
 }  // namespace tusk::sql::ingest

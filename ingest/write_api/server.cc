@@ -1,26 +1,22 @@
 #include "ingest/write_api/server.h"
 
-#include <absl/synchronization/mutex.h>
 #include <glog/logging.h>
-#include <grpcpp/resource_quota.h>
-#include <grpcpp/security/server_credentials.h>
-#include <grpcpp/server.h>
-#include <grpcpp/server_builder.h>
 #include <malloc.h>
-#include <unistd.h>
+
+#include <condition_variable>
 
 #include "common/base/json_writer.h"
 #include "common/base/login_name.h"
 #include "common/base/try.h"
-#include "common/grpc/grpc_security.h"
+#include "common/grpc/session.h"
 #include "common/http/http_server.h"
 #include "common/http/monitoring_targets.h"
 #include "common/http/user_status.h"
 #include "common/net/own_address.h"
-#include "common/net/socket_address.h"
 #include "common/net/wire_security.h"
 #include "common/rpc/leader_client.h"
 #include "common/security/settings.h"
+#include "common/serve/protocol_server.h"
 #include "ingest/protocol/settings.h"
 #include "ingest/write_api/append_calls.h"
 #include "ingest/write_api/connection.h"
@@ -29,7 +25,8 @@
 namespace tusk::sql::ingest {
 namespace {
 
-constexpr int kMaxThreads = 512;  // for single calls, which wait for the disks
+constexpr size_t kMaxCallBytes = 1 << 30;
+constexpr size_t kMaxThreads = 512;  // for single calls, which wait for the disks
 constexpr std::chrono::seconds kStopPatience{5};
 
 // Where SQL asks who somebody is, so does this.
@@ -41,12 +38,12 @@ Result<std::optional<net::WireKey>> SecretOf(const config::Config& config) {
       "users of this cluster prove who they are, and to tusk ingest they do so by tokens; set security.secret_file");
 }
 
-Result<std::shared_ptr<grpc::ServerCredentials>> CredentialsOf(const config::Config& config, bool takes_tokens) {
+Result<std::shared_ptr<const net::TlsContext>> CredentialsOf(const config::Config& config, bool takes_tokens) {
   const bool own = !config.Get(kTlsCertificate).empty();
   const std::string certificate = config.Get(own ? kTlsCertificate : security::kCertificate);
-  if (certificate.empty() && !takes_tokens) return grpc::InsecureServerCredentials();
+  if (certificate.empty() && !takes_tokens) return std::shared_ptr<const net::TlsContext>();
   if (certificate.empty()) return InvalidArgument("tokens travel in TLS only; set security.certificate or sql.tls_certificate");
-  return security::GrpcServerTls(certificate, config.Get(own ? kTlsKey : security::kCertificateKey));
+  return net::TlsContext::ForServer({certificate, config.Get(own ? kTlsKey : security::kCertificateKey), {}});
 }
 
 class RunningServer final : public Server {
@@ -61,39 +58,28 @@ class RunningServer final : public Server {
               return dfs::FileSystem::Connect(options);
             },
             metrics_),
-        service_(tables_, secret) {}
+        service_(tables_, secret),
+        calls_(service_, tables_, metrics_, static_cast<size_t>(config.Get(kIngestConnections)), config.Get(kIngestIdleTimeout)) {
+  }
 
   ~RunningServer() override {
-    if (!server_) return;
-    sweeper_.request_stop();
-    sweeper_.join();
-    calls_->EndAll();
-    server_->Shutdown(std::chrono::system_clock::now() + kStopPatience);
-    calls_.reset();
+    sweeper_ = {};
+    server_.Stop(kStopPatience);
     http_.Stop();
   }
 
-  Status Open(const std::shared_ptr<grpc::ServerCredentials>& credentials) {
+  Status Open(const std::shared_ptr<const net::TlsContext>& credentials) {
     TUSK_ASSIGN(const auto servers, rpc::ParseAddressList(config_.Get(kIngestAddress)));
     TUSK_ASSIGN(const net::Endpoint endpoint, net::FindOwnEndpoint(servers, "", kIngestAddress.name));
     TUSK_ASSIGN(const net::Endpoint pages, net::ParseEndpoint(config_.Get(kIngestHttpAddress)));
-    // gRPC does not tell why it cannot listen.
-    const auto tried = net::OpenListeningSocket(endpoint, 1);
-    if (!tried.ok()) return tried.status().WithContext("ingest.address");
-    ::close(tried->fd);
-
-    grpc::ServerBuilder builder;
-    builder.AddListeningPort(endpoint.ToString(), credentials).RegisterService(&service_);
-    builder.SetMaxReceiveMessageSize(2 * kMaxRequestBytes);  // so that one that is too large hears how large it may be
-    builder.SetResourceQuota(grpc::ResourceQuota().SetMaxThreads(kMaxThreads));
-    builder.SetSyncServerOption(grpc::ServerBuilder::MAX_POLLERS, 16);
-    builder.AddChannelArgument(GRPC_ARG_ALLOW_REUSEPORT, 0);
-    builder.AddChannelArgument(GRPC_ARG_KEEPALIVE_PERMIT_WITHOUT_CALLS, 1);
-    builder.AddChannelArgument(GRPC_ARG_HTTP2_MAX_PING_STRIKES, 0);  // libraries ping as often as they like, also when idle
-    queue_ = builder.AddCompletionQueue();
-    server_ = builder.BuildAndStart();
-    if (!server_) return InvalidArgument("cannot serve at " + config_.Get(kIngestAddress) + "; gRPC says above why");
-    calls_.emplace(service_, *queue_, tables_, metrics_, static_cast<size_t>(config_.Get(kIngestConnections)));
+    service_.AddTo(methods_);
+    methods_.Add(kMethodPrefix + "AppendRows", [this](serve::GrpcCall* call) { return calls_.Serve(call); });
+    options_.handler = [this](serve::GrpcCall* call) { return methods_.Run(call); };
+    options_.max_request_bytes = 2 * kMaxRequestBytes;  // so that one that is too large hears how large it may be
+    options_.max_calls_per_connection += static_cast<uint32_t>(config_.Get(kIngestConnections));
+    options_.stall_timeout = config_.Get(kIngestIdleTimeout);
+    const auto open = [this](serve::Link link) { return std::make_shared<serve::GrpcSession>(std::move(link), options_); };
+    TUSK_TRY(server_.Listen({endpoint, open, credentials}).WithContext("ingest.address"));
     sweeper_ = std::jthread([this](const std::stop_token& stop) { Sweep(stop); });
 
     http::AddDaemonPagesForUsers(http_, {.title = "Ingest", .metrics = &metrics_.registry},
@@ -113,7 +99,6 @@ class RunningServer final : public Server {
     std::mutex mutex;
     std::unique_lock lock(mutex);
     while (!std::condition_variable_any().wait_for(lock, stop, pause, [&] { return stop.stop_requested(); })) {
-      calls_->EndIdle(idle);
       tables_.ForgetUnused();
     }
   }
@@ -139,12 +124,14 @@ class RunningServer final : public Server {
   }
 
   const config::Config config_;
+  // The threads of the tables post to its loops, so it must outlive them.
+  serve::ProtocolServer server_{kMaxCallBytes, kMaxThreads};
   IngestMetrics metrics_;
   Tables tables_;
   Service service_;
-  std::unique_ptr<grpc::ServerCompletionQueue> queue_;
-  std::unique_ptr<grpc::Server> server_;
-  std::optional<AppendCalls> calls_;
+  AppendCalls calls_;
+  serve::GrpcMethods methods_;
+  serve::GrpcOptions options_;
   std::jthread sweeper_;
   http::HttpServer http_{{.name = "ingest"}};
 };
@@ -152,8 +139,6 @@ class RunningServer final : public Server {
 }  // namespace
 
 Result<std::unique_ptr<Server>> Server::Start(const config::Config& config) {
-  // Debian builds gRPC's locks with a search for deadlocks at each use.
-  absl::SetMutexDeadlockDetectionMode(absl::OnDeadlockCycle::kIgnore);
   // Buffers of megabytes come and go with each request; from the kernel, each of their pages would be a fault.
   ::mallopt(M_MMAP_THRESHOLD, 32 << 20);
   ::mallopt(M_TRIM_THRESHOLD, 128 << 20);

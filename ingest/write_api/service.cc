@@ -32,13 +32,21 @@ grpc::Status ToGrpc(const Refusal& refusal, const std::string& entity) {
   return {static_cast<grpc::StatusCode>(status.code()), status.message(), status.SerializeAsString()};
 }
 
-std::variant<std::string, Refusal> Service::UserOf(const grpc::ServerContext& call) const {
+void Service::AddTo(serve::GrpcMethods& methods) {
+  methods.Add(kMethodPrefix + "CreateWriteStream", this, &Service::CreateWriteStream);
+  methods.Add(kMethodPrefix + "GetWriteStream", this, &Service::GetWriteStream);
+  methods.Add(kMethodPrefix + "FinalizeWriteStream", this, &Service::FinalizeWriteStream);
+  methods.Add(kMethodPrefix + "BatchCommitWriteStreams", this, &Service::BatchCommitWriteStreams);
+  methods.Add(kMethodPrefix + "FlushRows", this, &Service::FlushRows);
+}
+
+std::variant<std::string, Refusal> Service::UserOf(const serve::GrpcCall& call) const {
   if (!secret_) {
-    const Result<std::string> user = security::StatedUserOf(call);
+    const Result<std::string> user = security::StatedUserOf(call.Header(security::kUserHeader));
     if (!user.ok()) return RefusalOf(user.status());
     return *user;
   }
-  const auto token = security::ParseBearerToken(security::HeaderOf(call, security::kAuthorizationHeader));
+  const auto token = security::ParseBearerToken(call.Header(security::kAuthorizationHeader));
   if (token.ok() && !token->identity.daemon() && net::Holds(*token, *secret_, net::SecondsNow())) {
     if (auto refusal = RefusalIfRevoked(call)) return *std::move(refusal);
     return token->identity.user;
@@ -47,16 +55,16 @@ std::variant<std::string, Refusal> Service::UserOf(const grpc::ServerContext& ca
                  "The call has no token that holds; send `authorization: Bearer TOKEN` with one from `tusk security token`."};
 }
 
-std::optional<Refusal> Service::RefusalIfRevoked(const grpc::ServerContext& call) const {
+std::optional<Refusal> Service::RefusalIfRevoked(const serve::GrpcCall& call) const {
   if (!secret_) return std::nullopt;
-  const auto token = security::ParseBearerToken(security::HeaderOf(call, security::kAuthorizationHeader));
+  const auto token = security::ParseBearerToken(call.Header(security::kAuthorizationHeader));
   const Status valid = token.ok() ? net::CheckNotRevoked(token->identity) : token.status();
   if (valid.ok()) return std::nullopt;
   if (valid.code() == Code::kUnavailable) return RefusalOf(valid);
   return Refusal{Refusal::Kind::kUnauthenticated, "The call was refused, because " + valid.message() + "."};
 }
 
-Answer Service::AskTable(const grpc::ServerContext& call, const Result<TablePath>& table, Request request) {
+Answer Service::AskTable(const serve::GrpcCall& call, const Result<TablePath>& table, Request request) {
   const auto user = UserOf(call);
   if (const auto* refusal = std::get_if<Refusal>(&user)) return {*refusal};
   if (!table.ok()) return {RefusalOf(table.status())};
@@ -64,15 +72,14 @@ Answer Service::AskTable(const grpc::ServerContext& call, const Result<TablePath
   return open.ok() ? (*open)->Ask(std::move(request)) : Answer{RefusalOf(open.status())};
 }
 
-Answer Service::AskStream(const grpc::ServerContext& call, const std::string& name,
-                          const std::function<Request(StreamId)>& request) {
+Answer Service::AskStream(const serve::GrpcCall& call, const std::string& name, const std::function<Request(StreamId)>& request) {
   const auto stream = ParseStreamPath(name);
   if (!stream.ok()) return AskTable(call, stream.status(), Get{});
   if (stream->id) return AskTable(call, stream->table, request(*stream->id));
   return {AskTable(call, stream->table, Get{}).refusal.value_or(NoSuchStream(name.substr(name.rfind('/') + 1)))};
 }
 
-grpc::Status Service::CreateWriteStream(grpc::ServerContext* call, const api::CreateWriteStreamRequest* request,
+grpc::Status Service::CreateWriteStream(serve::GrpcCall* call, const api::CreateWriteStreamRequest* request,
                                         api::WriteStream* reply) {
   const auto type = request->write_stream().type();
   if (type < api::WriteStream::COMMITTED || type > api::WriteStream::BUFFERED)
@@ -84,22 +91,21 @@ grpc::Status Service::CreateWriteStream(grpc::ServerContext* call, const api::Cr
   return grpc::Status::OK;
 }
 
-grpc::Status Service::GetWriteStream(grpc::ServerContext* call, const api::GetWriteStreamRequest* request,
-                                     api::WriteStream* reply) {
+grpc::Status Service::GetWriteStream(serve::GrpcCall* call, const api::GetWriteStreamRequest* request, api::WriteStream* reply) {
   const Answer answer = AskStream(*call, request->name(), [](StreamId id) { return Get{id}; });
   if (answer.refusal) return ToGrpc(*answer.refusal, request->name());
   DescribeStream(request->name(), answer, request->view() == api::GetWriteStreamRequest::FULL, reply);
   return grpc::Status::OK;
 }
 
-grpc::Status Service::FinalizeWriteStream(grpc::ServerContext* call, const api::FinalizeWriteStreamRequest* request,
+grpc::Status Service::FinalizeWriteStream(serve::GrpcCall* call, const api::FinalizeWriteStreamRequest* request,
                                           api::FinalizeWriteStreamResponse* reply) {
   const Answer answer = AskStream(*call, request->name(), [](StreamId id) { return Finalize{id}; });
   reply->set_row_count(answer.number);
   return answer.refusal ? ToGrpc(*answer.refusal, request->name()) : grpc::Status::OK;
 }
 
-grpc::Status Service::FlushRows(grpc::ServerContext* call, const api::FlushRowsRequest* request, api::FlushRowsResponse* reply) {
+grpc::Status Service::FlushRows(serve::GrpcCall* call, const api::FlushRowsRequest* request, api::FlushRowsResponse* reply) {
   if (!request->has_offset()) return ToGrpc({.message = "A flush needs the offset of its last row."}, request->write_stream());
   const Answer answer = AskStream(*call, request->write_stream(), [&](StreamId id) {
     return Flush{id, request->offset().value()};
@@ -108,7 +114,7 @@ grpc::Status Service::FlushRows(grpc::ServerContext* call, const api::FlushRowsR
   return answer.refusal ? ToGrpc(*answer.refusal, request->write_stream()) : grpc::Status::OK;
 }
 
-grpc::Status Service::BatchCommitWriteStreams(grpc::ServerContext* call, const api::BatchCommitWriteStreamsRequest* request,
+grpc::Status Service::BatchCommitWriteStreams(serve::GrpcCall* call, const api::BatchCommitWriteStreamsRequest* request,
                                               api::BatchCommitWriteStreamsResponse* reply) {
   if (request->write_streams().empty() || request->write_streams_size() > kMaxCommitted)
     return ToGrpc({.message = "A commit takes 1 to " + std::to_string(kMaxCommitted) + " write_streams."}, request->parent());

@@ -1,7 +1,5 @@
 #include "tablets/bigtable/call_gate.h"
 
-#include <grpcpp/security/auth_metadata_processor.h>
-
 #include <algorithm>
 
 #include "common/base/login_name.h"
@@ -69,51 +67,39 @@ Result<Bearer> VerifyBearer(std::string_view authorization, int64_t now_s) {
   return Bearer{token->identity.user, false};
 }
 
-class CallGate final : public grpc::AuthMetadataProcessor {
- public:
-  bool IsBlocking() const override { return false; }
-
-  grpc::Status Process(const InputMetadata& headers, grpc::AuthContext*, OutputMetadata*, OutputMetadata*) override {
-    const auto header = [&](const char* name) {
-      if (headers.count(name) != 1) return std::string_view();
-      const grpc::string_ref value = headers.find(name)->second;
-      return std::string_view(value.data(), value.size());
-    };
-    const Result<Bearer> bearer = VerifyBearer(header(security::kAuthorizationHeader), net::SecondsNow());
-    if (!bearer.ok()) {
-      return {bearer.status().code() == Code::kUnavailable ? grpc::UNAVAILABLE : grpc::UNAUTHENTICATED,
-              bearer.status().message()};
-    }
-    const std::string_view method = header(":path");
-    if (bearer->has_secret || std::ranges::find(kMethodsForUsers, method) != std::end(kMethodsForUsers)) return grpc::Status::OK;
-    // Google's clients take UNIMPLEMENTED as a sign to do without a feature.
-    return {method.starts_with("/google.") ? grpc::UNIMPLEMENTED : grpc::PERMISSION_DENIED,
-            "the call " + std::string(method) + " is not available to the users of a secured cluster"};
-  }
-};
-
 }  // namespace
 
-Result<std::shared_ptr<grpc::ServerCredentials>> GatedServerCredentials(const config::Config& config) {
+grpc::Status PassGate(const serve::GrpcCall& call) {
+  if (net::WireSecurity::InUse() == nullptr) return grpc::Status::OK;
+  const Result<Bearer> bearer = VerifyBearer(call.Header(security::kAuthorizationHeader), net::SecondsNow());
+  if (!bearer.ok()) {
+    return {bearer.status().code() == Code::kUnavailable ? grpc::UNAVAILABLE : grpc::UNAUTHENTICATED, bearer.status().message()};
+  }
+  const std::string_view method = call.method();
+  if (bearer->has_secret || std::ranges::find(kMethodsForUsers, method) != std::end(kMethodsForUsers)) return grpc::Status::OK;
+  // Google's clients take UNIMPLEMENTED as a sign to do without a feature.
+  return {method.starts_with("/google.") ? grpc::UNIMPLEMENTED : grpc::PERMISSION_DENIED,
+          "the call " + std::string(method) + " is not available to the users of a secured cluster"};
+}
+
+Result<std::shared_ptr<const net::TlsContext>> ServerTlsOf(const config::Config& config) {
   const net::WireSecurity* const in_use = net::WireSecurity::InUse();
-  if (in_use == nullptr) return grpc::InsecureServerCredentials();
+  if (in_use == nullptr) return std::shared_ptr<const net::TlsContext>();
   if (!in_use->secret()) return InvalidArgument("tablet servers authenticate users by their tokens; set security.secret_file");
   const std::string certificate = config.Get(security::kCertificate);
   if (certificate.empty()) return InvalidArgument("tokens travel in TLS only; set security.certificate");
-  TUSK_ASSIGN(auto credentials, security::GrpcServerTls(certificate, config.Get(security::kCertificateKey)));
-  credentials->SetAuthMetadataProcessor(std::make_shared<CallGate>());
-  return credentials;
+  return net::TlsContext::ForServer({certificate, config.Get(security::kCertificateKey), {}});
 }
 
-Result<Caller> CallerOf(const grpc::ServerContext& call) {
+Result<Caller> CallerOf(const serve::GrpcCall& call) {
   // This user can read and change the tables' files anyway.
   static const std::string kServersUser = LoginName();
   if (net::WireSecurity::InUse() == nullptr) {
-    TUSK_ASSIGN(const std::string user, security::StatedUserOf(call));
+    TUSK_ASSIGN(const std::string user, security::StatedUserOf(call.Header(security::kUserHeader)));
     return Caller{user, user == kServersUser};
   }
   // The gate has checked the time. A call goes on when its token expires, as connections to the other services do.
-  TUSK_ASSIGN(const Bearer bearer, VerifyBearer(security::HeaderOf(call, security::kAuthorizationHeader), 0));
+  TUSK_ASSIGN(const Bearer bearer, VerifyBearer(call.Header(security::kAuthorizationHeader), 0));
   return Caller{bearer.user, bearer.has_secret || bearer.user == kServersUser};
 }
 

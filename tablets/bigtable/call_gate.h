@@ -4,20 +4,21 @@
 // Thread:     any.
 #pragma once
 
-#include <grpcpp/security/server_credentials.h>
-#include <grpcpp/server_context.h>
-
 #include <memory>
 
 #include "common/config/config.h"
+#include "common/grpc/call.h"
+#include "common/net/tls.h"
 #include "tablets/model/permissions.h"
 
 namespace tusk::tablets {
 
-// Returns TLS with the gate on a secured cluster, and plain connections elsewhere.
-Result<std::shared_ptr<grpc::ServerCredentials>> GatedServerCredentials(const config::Config& config);
+// Returns null unless the cluster is secured.
+Result<std::shared_ptr<const net::TlsContext>> ServerTlsOf(const config::Config& config);
+
+grpc::Status PassGate(const serve::GrpcCall& call);
 
 // kPermissionDenied: the call's token has been revoked since the call began.
-Result<Caller> CallerOf(const grpc::ServerContext& call);
+Result<Caller> CallerOf(const serve::GrpcCall& call);
 
 }  // namespace tusk::tablets

@@ -1,23 +1,18 @@
-// What the handlers of Bigtable's calls share: names of tables, permissions, and gRPC's error codes.
+// What the handlers of Bigtable's calls share: names of tables, and permissions.
 //
 // Thread: any.
 #pragma once
-
-#include <grpcpp/server_context.h>
-#include <grpcpp/support/status.h>
 
 #include <memory>
 #include <string>
 #include <string_view>
 
 #include "common/base/result.h"
+#include "common/grpc/call.h"
 #include "tablets/model/permissions.h"
 #include "tablets/server/router.h"
 
 namespace tusk::tablets {
-
-// Clients retry UNAVAILABLE, so only errors that pass by themselves get that code.
-grpc::Status ToGrpc(const Status& status);
 
 // A cluster is one instance, so any project and instance are accepted.
 Status CheckInstanceName(std::string_view name);
@@ -26,7 +21,7 @@ Result<std::string> ParseTableName(std::string_view name);
 
 // Returns the table if the caller has the permission on it. A call that lasts asks again for each page, so that it ends when its
 // permission or its token is revoked.
-Result<std::shared_ptr<const Table>> AuthorizeTable(Router& router, const grpc::ServerContext& call, const std::string& full_name,
+Result<std::shared_ptr<const Table>> AuthorizeTable(Router& router, const serve::GrpcCall& call, const std::string& full_name,
                                                     Permission permission);
 
 }  // namespace tusk::tablets

@@ -1,8 +1,10 @@
 // Turns rows into the chunks of ReadRows. A row of more than a megabyte spans replies, because some clients accept only four.
+// It encodes them itself, because a message for each cell would cost more than reading the cell.
 //
 // Thread: one.
 #pragma once
 
+#include <algorithm>
 #include <functional>
 
 #include "tablets/model/row_page.h"
@@ -30,21 +32,20 @@ class ChunkWriter {
   // Longer rows and values are cut into pieces of about this size.
   static constexpr size_t kPieceBytes = 1 << 20;
 
-  explicit ChunkWriter(std::function<Status(const bt::ReadRowsResponse&)> send, ClientLibrary client = ClientLibrary::kOther)
+  // `send` gets each encoded ReadRowsResponse.
+  explicit ChunkWriter(std::function<void(std::string_view)> send, ClientLibrary client = ClientLibrary::kOther)
       : send_(std::move(send)), client_(client) {}
 
-  Status Add(const RowView& row);
+  void Reserve(size_t page_bytes) { reply_.reserve(std::min(page_bytes + page_bytes / 4, kReplyBytes)); }
+  void Add(const RowView& row);
   // Tells the client that a retry need not look at this row or earlier ones again. The row was not returned.
-  Status SkipTo(std::string_view row);
-  Status Flush();
-  // The chunks that have not been sent.
-  const bt::ReadRowsResponse& rest() const { return *reply_; }
+  void SkipTo(std::string_view row);
+  void Flush();
 
  private:
-  const std::function<Status(const bt::ReadRowsResponse&)> send_;
+  const std::function<void(std::string_view)> send_;
   const ClientLibrary client_;
-  google::protobuf::Arena arena_;
-  bt::ReadRowsResponse* reply_ = google::protobuf::Arena::CreateMessage<bt::ReadRowsResponse>(&arena_);
+  std::string reply_;
   size_t bytes_ = 0;
 };
 

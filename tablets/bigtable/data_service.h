@@ -1,42 +1,36 @@
 // Bigtable's data API. Calls that are not declared here are answered with UNIMPLEMENTED.
 //
-// Thread: gRPC's, one for each call.
+// Thread: any loop.
 #pragma once
 
+#include "common/grpc/methods.h"
 #include "tablets/model/permissions.h"
-#include "tablets/protocol/bigtable_data.grpc.pb.h"
-#include "tablets/server/router.h"
+#include "tablets/server/loop_router.h"
 
 namespace tusk::tablets {
 
-class DataService final : public bt::Bigtable::Service {
+class DataService {
  public:
-  explicit DataService(Router& router) : router_(router) {}
-
-  grpc::Status ReadRows(grpc::ServerContext* call, const bt::ReadRowsRequest* request,
-                        grpc::ServerWriter<bt::ReadRowsResponse>* replies) override;
-  grpc::Status SampleRowKeys(grpc::ServerContext* call, const bt::SampleRowKeysRequest* request,
-                             grpc::ServerWriter<bt::SampleRowKeysResponse>* replies) override;
-  grpc::Status MutateRow(grpc::ServerContext* call, const bt::MutateRowRequest* request, bt::MutateRowResponse* reply) override;
-  grpc::Status MutateRows(grpc::ServerContext* call, const bt::MutateRowsRequest* request,
-                          grpc::ServerWriter<bt::MutateRowsResponse>* replies) override;
-  grpc::Status CheckAndMutateRow(grpc::ServerContext* call, const bt::CheckAndMutateRowRequest* request,
-                                 bt::CheckAndMutateRowResponse* reply) override;
-  grpc::Status ReadModifyWriteRow(grpc::ServerContext* call, const bt::ReadModifyWriteRowRequest* request,
-                                  bt::ReadModifyWriteRowResponse* reply) override;
-  grpc::Status PingAndWarm(grpc::ServerContext* call, const bt::PingAndWarmRequest* request,
-                           bt::PingAndWarmResponse* reply) override;
-  grpc::Status GenerateInitialChangeStreamPartitions(
-      grpc::ServerContext* call, const bt::GenerateInitialChangeStreamPartitionsRequest* request,
-      grpc::ServerWriter<bt::GenerateInitialChangeStreamPartitionsResponse>* replies) override;
-  grpc::Status ReadChangeStream(grpc::ServerContext* call, const bt::ReadChangeStreamRequest* request,
-                                grpc::ServerWriter<bt::ReadChangeStreamResponse>* replies) override;
+  explicit DataService(LoopRouter& router) : router_(router) {}
+  void AddTo(serve::GrpcMethods& methods);
 
  private:
-  template <class Request>
-  Result<std::shared_ptr<const Table>> TableOf(const grpc::ServerContext& call, const Request& request, Permission permission);
+  Task<Status> ReadRows(serve::GrpcCall* call, bt::ReadRowsRequest* request);
+  Task<Status> SampleRowKeys(serve::GrpcCall* call, bt::SampleRowKeysRequest* request);
+  Task<Status> MutateRow(serve::GrpcCall* call, bt::MutateRowRequest* request);
+  Task<Status> MutateRows(serve::GrpcCall* call, bt::MutateRowsRequest* request);
+  Task<Status> CheckAndMutateRow(serve::GrpcCall* call, bt::CheckAndMutateRowRequest* request);
+  Task<Status> ReadModifyWriteRow(serve::GrpcCall* call, bt::ReadModifyWriteRowRequest* request);
+  Task<Status> PingAndWarm(serve::GrpcCall* call, bt::PingAndWarmRequest* request);
+  Task<Status> GenerateInitialChangeStreamPartitions(serve::GrpcCall* call,
+                                                     bt::GenerateInitialChangeStreamPartitionsRequest* request);
+  Task<Status> ReadChangeStream(serve::GrpcCall* call, bt::ReadChangeStreamRequest* request);
 
-  Router& router_;
+  Task<Result<std::shared_ptr<const Table>>> TableOf(serve::GrpcCall* call, std::string_view full_name, Permission permission);
+  Task<Result<wire::ChangeResult>> ChangeRow(serve::GrpcCall* call, std::string_view table_name, wire::RowChange* change);
+  Task<Result<std::vector<TabletSize>>> Measure(serve::GrpcCall* call, const Table* table);
+
+  LoopRouter& router_;
 };
 
 }  // namespace tusk::tablets

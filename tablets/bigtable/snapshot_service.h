@@ -2,25 +2,27 @@
 //
 // Take and Read need the permission to read the tables. Any user may renew or release a snapshot, whose id cannot be guessed.
 //
-// Thread: gRPC's.
+// Thread: one for each call.
 #pragma once
 
-#include "tablets/protocol/snapshots.grpc.pb.h"
+#include "common/grpc/methods.h"
+#include "tablets/protocol/snapshots.pb.h"
 #include "tablets/server/server_snapshots.h"
 
 namespace tusk::tablets {
 
-class SnapshotService final : public wire::Snapshots::Service {
+class SnapshotService {
  public:
   SnapshotService(Router& router, ServerSnapshots& snapshots) : router_(router), snapshots_(snapshots) {}
+  void AddTo(serve::GrpcMethods& methods);
 
-  grpc::Status Take(grpc::ServerContext* call, const wire::TakeSnapshotRequest* request, wire::TakeSnapshotReply* reply) override;
-  grpc::Status Read(grpc::ServerContext* call, const wire::ReadSnapshotRequest* request, wire::ReadSnapshotReply* reply) override;
-  grpc::Status Renew(grpc::ServerContext* call, const wire::SnapshotName* request, wire::SnapshotName* reply) override;
-  grpc::Status Release(grpc::ServerContext* call, const wire::SnapshotName* request, wire::SnapshotName* reply) override;
+  Status Take(serve::GrpcCall* call, const wire::TakeSnapshotRequest* request, wire::TakeSnapshotReply* reply);
+  Status Read(serve::GrpcCall* call, const wire::ReadSnapshotRequest* request, wire::ReadSnapshotReply* reply);
+  Status Renew(serve::GrpcCall* call, const wire::SnapshotName* request, wire::SnapshotName* reply);
+  Status Release(serve::GrpcCall* call, const wire::SnapshotName* request, wire::SnapshotName* reply);
 
  private:
-  Result<std::shared_ptr<const Table>> ReadableTable(const grpc::ServerContext& call, const std::string& full_name);
+  Result<std::shared_ptr<const Table>> ReadableTable(const serve::GrpcCall& call, const std::string& full_name);
 
   Router& router_;
   ServerSnapshots& snapshots_;

@@ -34,34 +34,33 @@ Result<std::vector<wire::RowChange>> NumberedChanges(const wire::WriteOnceReques
 
 }  // namespace
 
-grpc::Status TableStreamsService::ReadChanges(grpc::ServerContext* call, const wire::ReadChangesRequest* request,
-                                              wire::ChangePage* reply) {
-  return ToGrpc([&]() -> Status {
-    TUSK_ASSIGN(const auto table, AuthorizeTable(router_, *call, request->table_name(), Permission::kRead));
-    TUSK_TRY(CheckHasChangeStream(table->record()));
-    if (!request->page().has_from()) {
-      const int64_t now_us = WallMicros(Clock::System()), oldest_us = OldestChangeMicros(table->record(), now_us);
-      const int64_t start_us = request->starts_now() ? std::max(oldest_us, now_us) : oldest_us;
-      *reply->mutable_next() = PositionAt(table->record().change_stream().id(), start_us);
-      return OkStatus();
-    }
-    TUSK_ASSIGN(ChangesOfRows changes,
-                ReadChangesOfRows(router_, *table, request->page(), [call] { return call->IsCancelled(); }));
-    reply->Swap(&changes.page);
-    return OkStatus();
-  }());
+void TableStreamsService::AddTo(serve::GrpcMethods& methods) {
+  const std::string service = "/tusk.tablets.wire.TableStreams/";
+  methods.Add(service + "ReadChanges", this, &TableStreamsService::ReadChanges);
+  methods.Add(service + "WriteOnce", this, &TableStreamsService::WriteOnce);
 }
 
-grpc::Status TableStreamsService::WriteOnce(grpc::ServerContext* call, const wire::WriteOnceRequest* request,
-                                            wire::WriteOnceReply* reply) {
-  return ToGrpc([&]() -> Status {
-    TUSK_ASSIGN(const auto table, AuthorizeTable(router_, *call, request->table_name(), Permission::kWrite));
-    TUSK_ASSIGN(std::vector<wire::RowChange> changes, NumberedChanges(*request));
-    for (wire::ChangeResult& result : router_.Change(*table, std::move(changes), [call] { return call->IsCancelled(); })) {
-      reply->add_results()->Swap(&result);
-    }
+Status TableStreamsService::ReadChanges(serve::GrpcCall* call, const wire::ReadChangesRequest* request, wire::ChangePage* reply) {
+  TUSK_ASSIGN(const auto table, AuthorizeTable(router_, *call, request->table_name(), Permission::kRead));
+  TUSK_TRY(CheckHasChangeStream(table->record()));
+  if (!request->page().has_from()) {
+    const int64_t now_us = WallMicros(Clock::System()), oldest_us = OldestChangeMicros(table->record(), now_us);
+    const int64_t start_us = request->starts_now() ? std::max(oldest_us, now_us) : oldest_us;
+    *reply->mutable_next() = PositionAt(table->record().change_stream().id(), start_us);
     return OkStatus();
-  }());
+  }
+  TUSK_ASSIGN(ChangesOfRows changes, ReadChangesOfRows(router_, *table, request->page(), [call] { return call->IsCancelled(); }));
+  reply->Swap(&changes.page);
+  return OkStatus();
+}
+
+Status TableStreamsService::WriteOnce(serve::GrpcCall* call, const wire::WriteOnceRequest* request, wire::WriteOnceReply* reply) {
+  TUSK_ASSIGN(const auto table, AuthorizeTable(router_, *call, request->table_name(), Permission::kWrite));
+  TUSK_ASSIGN(std::vector<wire::RowChange> changes, NumberedChanges(*request));
+  for (wire::ChangeResult& result : router_.Change(*table, std::move(changes), [call] { return call->IsCancelled(); })) {
+    reply->add_results()->Swap(&result);
+  }
+  return OkStatus();
 }
 
 }  // namespace tusk::tablets

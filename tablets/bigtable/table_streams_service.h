@@ -1,19 +1,21 @@
 // The calls with which Tusk's streams follow a table's changes and write to a table exactly once.
 //
-// Thread: gRPC's, one for each call.
+// Thread: one for each call.
 #pragma once
 
-#include "tablets/protocol/tablets.grpc.pb.h"
+#include "common/grpc/methods.h"
+#include "tablets/protocol/tablets.pb.h"
 #include "tablets/server/router.h"
 
 namespace tusk::tablets {
 
-class TableStreamsService final : public wire::TableStreams::Service {
+class TableStreamsService {
  public:
   explicit TableStreamsService(Router& router) : router_(router) {}
+  void AddTo(serve::GrpcMethods& methods);
 
-  grpc::Status ReadChanges(grpc::ServerContext* call, const wire::ReadChangesRequest* request, wire::ChangePage* reply) override;
-  grpc::Status WriteOnce(grpc::ServerContext* call, const wire::WriteOnceRequest* request, wire::WriteOnceReply* reply) override;
+  Status ReadChanges(serve::GrpcCall* call, const wire::ReadChangesRequest* request, wire::ChangePage* reply);
+  Status WriteOnce(serve::GrpcCall* call, const wire::WriteOnceRequest* request, wire::WriteOnceReply* reply);
 
  private:
   Router& router_;

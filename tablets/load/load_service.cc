@@ -6,27 +6,27 @@
 
 namespace tusk::tablets {
 
-grpc::Status LoadService::BeginLoad(grpc::ServerContext* call, const wire::LoadCall* request, wire::LoadReply*) {
-  return ToGrpc([&]() -> Status {
-    TUSK_ASSIGN(const auto table, AuthorizeTable(router_, *call, request->table_name(), Permission::kWrite));
-    return tables_.Change(*table, [&](wire::TableRecord record) { return WithLoad(std::move(record), request->load()); })
-        .status();
-  }());
+void LoadService::AddTo(serve::GrpcMethods& methods) {
+  const std::string service = "/tusk.tablets.wire.BulkLoad/";
+  methods.Add(service + "BeginLoad", this, &LoadService::BeginLoad);
+  methods.Add(service + "LoadRows", this, &LoadService::LoadRows);
+  methods.Add(service + "EndLoad", this, &LoadService::EndLoad);
 }
 
-grpc::Status LoadService::LoadRows(grpc::ServerContext* call, const wire::LoadCall* request, wire::LoadReply*) {
-  return ToGrpc([&]() -> Status {
-    TUSK_ASSIGN(const auto table, AuthorizeTable(router_, *call, request->table_name(), Permission::kWrite));
-    return router_.Load(*table, request->load(), request->rows(), [call] { return call->IsCancelled(); });
-  }());
+Status LoadService::BeginLoad(serve::GrpcCall* call, const wire::LoadCall* request, wire::LoadReply*) {
+  TUSK_ASSIGN(const auto table, AuthorizeTable(router_, *call, request->table_name(), Permission::kWrite));
+  return tables_.Change(*table, [&](wire::TableRecord record) { return WithLoad(std::move(record), request->load()); }).status();
 }
 
-grpc::Status LoadService::EndLoad(grpc::ServerContext* call, const wire::LoadCall* request, wire::LoadReply*) {
-  return ToGrpc([&]() -> Status {
-    TUSK_ASSIGN(const auto table, AuthorizeTable(router_, *call, request->table_name(), Permission::kWrite));
-    return tables_.Change(*table, [&](wire::TableRecord record) { return WithoutLoad(std::move(record), request->load()); })
-        .status();
-  }());
+Status LoadService::LoadRows(serve::GrpcCall* call, const wire::LoadCall* request, wire::LoadReply*) {
+  TUSK_ASSIGN(const auto table, AuthorizeTable(router_, *call, request->table_name(), Permission::kWrite));
+  return router_.Load(*table, request->load(), request->rows(), [call] { return call->IsCancelled(); });
+}
+
+Status LoadService::EndLoad(serve::GrpcCall* call, const wire::LoadCall* request, wire::LoadReply*) {
+  TUSK_ASSIGN(const auto table, AuthorizeTable(router_, *call, request->table_name(), Permission::kWrite));
+  return tables_.Change(*table, [&](wire::TableRecord record) { return WithoutLoad(std::move(record), request->load()); })
+      .status();
 }
 
 }  // namespace tusk::tablets

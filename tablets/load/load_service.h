@@ -1,21 +1,23 @@
 // A tablet server's side of bulk_load.proto.
 //
-// Thread: gRPC's threads.
+// Thread: one for each call.
 #pragma once
 
-#include "tablets/load/bulk_load.grpc.pb.h"
+#include "common/grpc/methods.h"
+#include "tablets/load/bulk_load.pb.h"
 #include "tablets/server/router.h"
 #include "tablets/server/table_admin.h"
 
 namespace tusk::tablets {
 
-class LoadService final : public wire::BulkLoad::Service {
+class LoadService {
  public:
   LoadService(Router& router, TableAdmin& tables) : router_(router), tables_(tables) {}
+  void AddTo(serve::GrpcMethods& methods);
 
-  grpc::Status BeginLoad(grpc::ServerContext* call, const wire::LoadCall* request, wire::LoadReply*) override;
-  grpc::Status LoadRows(grpc::ServerContext* call, const wire::LoadCall* request, wire::LoadReply*) override;
-  grpc::Status EndLoad(grpc::ServerContext* call, const wire::LoadCall* request, wire::LoadReply*) override;
+  Status BeginLoad(serve::GrpcCall* call, const wire::LoadCall* request, wire::LoadReply*);
+  Status LoadRows(serve::GrpcCall* call, const wire::LoadCall* request, wire::LoadReply*);
+  Status EndLoad(serve::GrpcCall* call, const wire::LoadCall* request, wire::LoadReply*);
 
  private:
   Router& router_;

@@ -48,6 +48,9 @@ Status CheckMutation(const bt::Mutation& mutation, const Table& table) {
       TUSK_TRY(table.GetFamily(mutation.delete_from_column().family_name()));
       return CheckTimestampRange(mutation.delete_from_column().time_range(), table);
     case bt::Mutation::kDeleteFromFamily: return table.GetFamily(mutation.delete_from_family().family_name()).status();
+    case bt::Mutation::kDeleteVersions:
+      TUSK_TRY(table.GetFamily(mutation.delete_versions().family_name()));
+      return CheckTimestampRange(mutation.delete_versions().time_range(), table);
     case bt::Mutation::kDeleteFromRow: return OkStatus();
     case bt::Mutation::MUTATION_NOT_SET: break;
   }

@@ -12,6 +12,9 @@
 
 namespace tusk::tablets {
 
+// It decides a conditional change by the cells that its predicate has passed, which may be none. It may be called several times.
+using RowTest = std::function<Result<bool>(RowView*)>;
+
 Status CheckRowKey(std::string_view key);
 // Whether a SetCell can write this cell.
 Status CheckCell(const Cell& cell, const Table& table);

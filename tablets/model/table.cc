@@ -124,7 +124,7 @@ admin::ColumnFamily::Compression Table::compression() const {
 
 Status Table::CheckEnabled() const {
   if (!record_.is_disabled()) return OkStatus();
-  return FailedPrecondition("table " + name() + " is disabled; enable it with enableTable of HBase's Thrift API");
+  return FailedPrecondition("table " + name() + " is disabled; enable it with enableTable of an HBase client");
 }
 
 Result<const Family*> Table::GetFamily(std::string_view name) const {

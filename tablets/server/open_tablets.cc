@@ -1,27 +1,62 @@
 #include "tablets/server/open_tablets.h"
 
+#include <future>
+
 #include "common/base/try.h"
 #include "tablets/server/owner_quotas.h"
 
 namespace tusk::tablets {
+namespace {
 
-Status OpenTablets::Execute(const wire::TabletRequest& request, wire::TabletReply* reply) {
-  const auto lease_ended = [] { return Status(Code::kNotLeader, "the tablet's server cannot reach the coordination service"); };
-  TUSK_ASSIGN(const OpenTablet open, Find(request.tablet()));
+Status LeaseEnded() { return {Code::kNotLeader, "the tablet's server cannot reach the coordination service"}; }
+
+}  // namespace
+
+OpenTablets::OpenTablets(const ServerContext& context) : context_(context), lease_(context.resources.clock) {
+  while (committers_.size() < std::max(1U, std::thread::hardware_concurrency() / 2))
+    committers_.emplace_back(context.log, context.resources.clock).Start();
+}
+
+Status OpenTablets::Execute(const wire::TabletRequest& request, wire::TabletReply* reply, const RowTest& test) {
+  TUSK_ASSIGN(const Admission admission, Admit(request));
+  Committer::Outcome done;
+  if (request.has_load()) done = Load(admission.open, request.load());
+  if (request.has_change()) {
+    const auto committed = std::make_shared<std::promise<Committer::Outcome>>();
+    std::future<Committer::Outcome> outcome = committed->get_future();
+    Submit(admission, {request.change(), test, reply->mutable_results()},
+           [committed](Committer::Outcome own) { committed->set_value(std::move(own)); });
+    done = outcome.get();
+  }
+  if (!done) done = admission.open.tablet->Execute(*admission.table, request, reply, test);
+  return Confirm(admission, request, *reply, *done);
+}
+
+void OpenTablets::Submit(const Admission& admission, const RowWrite& write, std::function<void(Committer::Outcome)> done) {
+  Committer& committer = committers_[std::hash<std::string>()(admission.open.id) % committers_.size()];
+  committer.Submit(*admission.open.tablet, *admission.table, write, std::move(done));
+}
+
+Result<Admission> OpenTablets::Admit(const wire::TabletRequest& request) const {
+  TUSK_ASSIGN(OpenTablet open, Find(request.tablet()));
   const std::shared_ptr<const Table> table = context_.follower.view()->TableById(open.table);
   if (table == nullptr || table->record().dropped_us() != 0) return NotFound("the table has just been deleted");
-  if (!HasLease()) return lease_ended();
+  if (!HasLease()) return LeaseEnded();
   if (!request.has_measure() && !request.has_await_writes()) TUSK_TRY(table->CheckEnabled());
   TUSK_TRY(CheckQuota(table->record().owner(), request));
-  const Status done = request.has_load() ? Load(open, request.load()) : open.tablet->Execute(*table, request, reply);
-  if (const Status failure = done.ok() ? OkStatus() : open.tablet->failure(); !failure.ok()) context_.restart(failure);
+  return Admission{std::move(open), table};
+}
+
+Status OpenTablets::Confirm(const Admission& admission, const wire::TabletRequest& request, const wire::TabletReply& reply,
+                            Status done) {
+  if (const Status failure = done.ok() ? OkStatus() : admission.open.tablet->failure(); !failure.ok()) context_.restart(failure);
   // A result is current if the lease outlasts the reading. That holds for changes too, which may have found nothing to write.
-  if (request.has_read() && !HasLease()) return lease_ended();
+  if (request.has_read() && !HasLease()) return LeaseEnded();
   if (request.has_change() && !HasLease() && !RenewLease().ok()) {
     return Unavailable("the tablet's server lost its lease during this write, which may or may not have taken effect");
   }
-  context_.metrics.rows_read.Increment(static_cast<double>(reply->page().row_count()));
-  context_.metrics.rows_changed.Increment(reply->results_size());
+  context_.metrics.rows_read.Increment(static_cast<double>(reply.page().row_count()));
+  context_.metrics.rows_changed.Increment(reply.results_size());
   return done;
 }
 

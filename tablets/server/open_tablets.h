@@ -6,6 +6,7 @@
 // Thread: any.
 #pragma once
 
+#include <deque>
 #include <map>
 #include <memory>
 #include <mutex>
@@ -14,6 +15,7 @@
 
 #include "tablets/catalog/lease.h"
 #include "tablets/server/server_context.h"
+#include "tablets/store/committer.h"
 #include "tablets/store/tablet.h"
 
 namespace tusk::tablets {
@@ -25,12 +27,22 @@ struct OpenTablet {
   TimePoint serves_from;
 };
 
+// A request may run on this tablet with this schema.
+struct Admission {
+  OpenTablet open;
+  std::shared_ptr<const Table> table;
+};
+
 class OpenTablets {
  public:
-  explicit OpenTablets(const ServerContext& context) : context_(context), lease_(context.resources.clock) {}
+  explicit OpenTablets(const ServerContext& context);
 
   // kNotLeader: nothing has happened, and the request may be sent again, perhaps to another server.
-  Status Execute(const wire::TabletRequest& request, wire::TabletReply* reply);
+  Status Execute(const wire::TabletRequest& request, wire::TabletReply* reply, const RowTest& test = nullptr);
+  // The steps of Execute before and after the tablet's own. Only the second can block, and only for a change without a lease.
+  Result<Admission> Admit(const wire::TabletRequest& request) const;
+  Status Confirm(const Admission& admission, const wire::TabletRequest& request, const wire::TabletReply& reply, Status done);
+  void Submit(const Admission& admission, const RowWrite& write, std::function<void(Committer::Outcome)> done);
 
   // Asks the catalog, and restarts the server if it counts as dead.
   Status RenewLease();
@@ -59,6 +71,8 @@ class OpenTablets {
   mutable std::mutex mutex_;
   std::map<std::string, OpenTablet> tablets_;
   std::map<std::string, Status> problems_, quota_refusals_;
+  // Each tablet has one of them.
+  std::deque<Committer> committers_;
 };
 
 }  // namespace tusk::tablets

@@ -103,22 +103,4 @@ Status Peers::WatchNextServer() {
   return context_.catalog.DeclareDead(*next);
 }
 
-grpc::Status PeerService::Execute(grpc::ServerContext*, const wire::TabletRequest* request, wire::TabletReply* reply) {
-  if (const Status done = open_.Execute(*request, reply); !done.ok()) {
-    reply->Clear();
-    SetFailure(done, reply->mutable_failure());
-  }
-  return grpc::Status::OK;
-}
-
-grpc::Status PeerService::Refresh(grpc::ServerContext*, const wire::RefreshRequest*, wire::TabletReply* reply) {
-  SetFailure(context_.follower.Refresh().status(), reply->mutable_failure());
-  return grpc::Status::OK;
-}
-
-grpc::Status PeerService::StepSnapshot(grpc::ServerContext*, const wire::SnapshotStep* step, wire::TabletReply* reply) {
-  SetFailure(snapshots_.Execute(*step), reply->mutable_failure());
-  return grpc::Status::OK;
-}
-
 }  // namespace tusk::tablets

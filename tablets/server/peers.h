@@ -53,19 +53,4 @@ class Peers {
   std::map<std::string, std::shared_ptr<Peer>> peers_;
 };
 
-class PeerService final : public wire::TabletServer::Service {
- public:
-  PeerService(const ServerContext& context, OpenTablets& open, SnapshotParticipant& snapshots)
-      : context_(context), open_(open), snapshots_(snapshots) {}
-
-  grpc::Status Execute(grpc::ServerContext* call, const wire::TabletRequest* request, wire::TabletReply* reply) override;
-  grpc::Status Refresh(grpc::ServerContext* call, const wire::RefreshRequest* request, wire::TabletReply* reply) override;
-  grpc::Status StepSnapshot(grpc::ServerContext* call, const wire::SnapshotStep* step, wire::TabletReply* reply) override;
-
- private:
-  const ServerContext& context_;
-  OpenTablets& open_;
-  SnapshotParticipant& snapshots_;
-};
-
 }  // namespace tusk::tablets

@@ -20,8 +20,27 @@ Status TableNotFound(const std::string& name) { return NotFound("table " + Quote
 
 }  // namespace
 
+void Scan::Ask(const KeyRange& tablet, wire::ReadRequest* read) const {
+  *read->mutable_filter() = filter;
+  read->set_reversed(reversed);
+  read->set_max_rows(rows_left);
+  read->clear_ranges();
+  for (const KeyRange& range : cursor.Within(tablet, kRangesPerPage)) range.CopyTo(read->add_ranges());
+}
+
+void Scan::Pass(const wire::ReadRequest& read, const wire::RowPage& page) {
+  cursor.Pass(page.last_row().empty() ? KeyRange::From(read.ranges(reversed ? 0 : read.ranges_size() - 1))
+                                      : KeyRange::Row(page.last_row()));
+  rows_left -= page.row_count();
+}
+
+std::shared_ptr<const Table> Router::KnownTable(const std::string& name) const {
+  std::shared_ptr<const Table> table = context_.follower.view()->TableByName(name);
+  return open_.HasLease() ? table : nullptr;
+}
+
 Result<std::shared_ptr<const Table>> Router::FindTable(const std::string& name) {
-  if (std::shared_ptr<const Table> table = context_.follower.view()->TableByName(name); table && open_.HasLease()) return table;
+  if (std::shared_ptr<const Table> table = KnownTable(name)) return table;
   TUSK_ASSIGN(const auto view, context_.follower.Refresh());
   if (std::shared_ptr<const Table> table = view->TableByName(name)) return table;
   return TableNotFound(name);
@@ -58,20 +77,11 @@ Status Router::Send(const TabletEntry& tablet, wire::TabletRequest* request, wir
 Result<wire::RowPage> Router::ReadPage(const Table& table, Scan* scan, const IsCancelled& is_cancelled) {
   wire::TabletRequest request;
   wire::TabletReply reply;
-  wire::ReadRequest& read = *request.mutable_read();
-  *read.mutable_filter() = scan->filter;
-  read.set_reversed(scan->reversed);
-  read.set_max_rows(scan->rows_left);
-  std::vector<KeyRange> ranges;
   TUSK_TRY(WithTablet(table, scan->cursor.next(), scan->reversed, is_cancelled, [&](const TabletEntry& tablet) {
-    ranges = scan->cursor.Within(tablet.range, kRangesPerPage);
-    read.clear_ranges();
-    for (const KeyRange& range : ranges) range.CopyTo(read.add_ranges());
+    scan->Ask(tablet.range, request.mutable_read());
     return Send(tablet, &request, &reply);
   }));
-  const std::string& last_row = reply.page().last_row();
-  scan->cursor.Pass(!last_row.empty() ? KeyRange::Row(last_row) : scan->reversed ? ranges.front() : ranges.back());
-  scan->rows_left -= reply.page().row_count();
+  scan->Pass(request.read(), reply.page());
   return std::move(*reply.mutable_page());
 }
 

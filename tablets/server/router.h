@@ -25,6 +25,10 @@ struct Scan {
   int64_t rows_left = INT64_MAX;
 
   bool done() const { return cursor.done() || rows_left == 0; }
+  // Fills in the request for the next page, which this tablet has.
+  void Ask(const KeyRange& tablet, wire::ReadRequest* read) const;
+  // Moves past the page with which that request was answered.
+  void Pass(const wire::ReadRequest& read, const wire::RowPage& page);
 };
 
 struct TabletSize {
@@ -37,6 +41,8 @@ class Router {
   Router(const ServerContext& context, OpenTablets& open, Peers& peers) : context_(context), open_(open), peers_(peers) {}
 
   Result<std::shared_ptr<const Table>> FindTable(const std::string& name);
+  // Does not block. Null: FindTable must ask the catalog.
+  std::shared_ptr<const Table> KnownTable(const std::string& name) const;
 
   // Returns the next rows of a scan that is not done, perhaps none. Nothing stays open between two pages.
   Result<wire::RowPage> ReadPage(const Table& table, Scan* scan, const IsCancelled& is_cancelled);

@@ -58,6 +58,11 @@ Result<wire::TableRecord> TableAdmin::Create(const std::string& name, const admi
     TUSK_TRY(SetChangeStream(definition.change_stream_config(), SecureRandom64(), WallMicros(context_.resources.clock), &record));
   }
   record.set_owner(owner);
+  return Create(std::move(record), std::move(splits));
+}
+
+Result<wire::TableRecord> TableAdmin::Create(wire::TableRecord record, std::vector<std::string> splits) {
+  const std::string& name = record.name();
   TUSK_ASSIGN(const std::vector<KeyRange> tablets, InitialTablets(std::move(splits)));
   const std::string id = NewId();
   Status created;

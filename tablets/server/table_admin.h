@@ -28,6 +28,7 @@ class TableAdmin {
   // A tablet begins at each of the `splits`. A table without an owner is open only to administrators.
   Result<wire::TableRecord> Create(const std::string& name, const admin::Table& definition, std::vector<std::string> splits,
                                    const std::string& owner = "");
+  Result<wire::TableRecord> Create(wire::TableRecord record, std::vector<std::string> splits);
   Result<wire::TableRecord> Modify(const Table& table, const Repeated<admin::ModifyColumnFamiliesRequest::Modification>& changes);
   Result<wire::TableRecord> SetPolicy(const Caller& caller, const Table& table, const iam::Policy& policy);
   Status SetDisabled(const Table& table, bool is_disabled);

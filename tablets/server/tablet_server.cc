@@ -7,6 +7,7 @@
 #include "common/base/try.h"
 #include "coordination/protocol/settings.h"
 #include "dfs/protocol/undo_settings.h"
+#include "tablets/protocol/hbase_settings.h"
 #include "tablets/protocol/settings.h"
 #include "tablets/server/collector.h"
 #include "tablets/server/private_storage.h"
@@ -87,10 +88,10 @@ TabletServer::TabletServer(const config::Config& config, std::unique_ptr<coordin
       maintenance_(context_, open_, {config.Get(kTabletSplitSize), static_cast<uint64_t>(config.Get(kTabletSplitRate))}),
       peers_(context_, std::move(credentials)),
       snapshots_(context_, *client_, open_, peers_),
-      peer_service_(context_, open_, snapshots_.participant),
       router_(context_, open_, peers_),
       admin_(context_, peers_, config.Has(dfs::kUndoKeep) ? config.Get(dfs::kUndoKeep) : milliseconds(0)) {
   record_.set_address(config.Get(kTabletAddress));
+  if (config.Has(kHbasePort)) record_.set_hbase_port(static_cast<uint32_t>(config.Get(kHbasePort)));
 }
 
 Status TabletServer::Start() {

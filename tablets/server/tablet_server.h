@@ -34,7 +34,9 @@ class TabletServer {
   Router& router() { return router_; }
   TableAdmin& admin() { return admin_; }
   ServerSnapshots& snapshots() { return snapshots_; }
-  grpc::Service& peer_service() { return peer_service_; }
+  const ServerContext& context() const { return context_; }
+  OpenTablets& open_tablets() { return open_; }
+  coordination::NativeClient& coordination() { return *client_; }
   observe::Metrics& metrics() { return metrics_.registry; }
   Status Ready() const;
   // Leaves out the tables that `reader` may not read.
@@ -61,7 +63,6 @@ class TabletServer {
   Maintenance maintenance_;
   Peers peers_;
   ServerSnapshots snapshots_;
-  PeerService peer_service_;
   Router router_;
   TableAdmin admin_;
   mutable std::mutex mutex_;

@@ -4,6 +4,7 @@
 #include <rocksdb/cache.h>
 #include <rocksdb/convenience.h>
 #include <rocksdb/filter_policy.h>
+#include <rocksdb/listener.h>
 #include <rocksdb/slice_transform.h>
 #include <rocksdb/table.h>
 #include <rocksdb/version.h>
@@ -20,6 +21,7 @@
 #include "tablets/model/limits.h"
 #include "tablets/store/checked_iterator.h"
 #include "tablets/store/file_summary.h"
+#include "tablets/store/nonces.h"
 #include "tablets/store/rocksdb_status.h"
 #include "tablets/store/write_refusal.h"
 
@@ -34,12 +36,25 @@ uint64_t UnflushedMemtables(rocksdb::DB& database) {
   return database.GetIntProperty(rocksdb::DB::Properties::kNumImmutableMemTable, &count) ? count : 0;
 }
 
-// Makes the Bloom filters answer whether a file has any cell of a row. Table files record its name.
+// Makes the Bloom filters answer whether a file has any cell of a row, or a nonce. Table files record its name.
 class RowTransform final : public rocksdb::SliceTransform {
  public:
   const char* Name() const override { return "tusk.tablets.Row"; }
-  rocksdb::Slice Transform(const rocksdb::Slice& key) const override { return {key.data(), RowPrefixSize(View(key))}; }
-  bool InDomain(const rocksdb::Slice& key) const override { return RowPrefixSize(View(key)) > 0; }
+  rocksdb::Slice Transform(const rocksdb::Slice& key) const override {
+    return key.starts_with(kNoncePrefix) ? key : rocksdb::Slice(key.data(), RowPrefixSize(View(key)));
+  }
+  bool InDomain(const rocksdb::Slice& key) const override { return !Transform(key).empty(); }
+};
+
+class StallListener final : public rocksdb::EventListener {
+ public:
+  explicit StallListener(std::atomic<bool>& is_stalled) : is_stalled_(is_stalled) {}
+  void OnStallConditionsChanged(const rocksdb::WriteStallInfo& stall) override {
+    is_stalled_ = stall.condition.cur != rocksdb::WriteStallCondition::kNormal;
+  }
+
+ private:
+  std::atomic<bool>& is_stalled_;
 };
 
 class ErrorLogger final : public rocksdb::Logger {
@@ -143,6 +158,7 @@ Result<std::unique_ptr<CellStore>> CellStore::Open(StoreResources& resources, co
   store->garbage_->KeepOnly(range);
 
   rocksdb::Options options = resources.options;
+  options.listeners.push_back(std::make_shared<StallListener>(store->is_stalled_));
   options.env = store->env_.get();
   options.compaction_filter_factory = store->garbage_;
   if (const auto schema = store->table()) options.compression = CodecOfFiles(*schema);

@@ -43,6 +43,8 @@ class CellStore {
   rocksdb::DB& database() const { return *database_; }
   // Fails if table files cannot be written, and RocksDB would therefore soon fail or block Apply.
   Status CheckWritable() const;
+  // Whether Apply would wait for flushes or compactions. RocksDB slows writes down before it stops them.
+  bool is_stalled() const { return is_stalled_; }
   // The current schema, or null if the table is gone.
   std::shared_ptr<const Table> table() const { return garbage_->table(); }
   Status Apply(rocksdb::WriteBatch* batch);
@@ -78,6 +80,7 @@ class CellStore {
   uint64_t OwnBytes(const KeyRange& range) const;
   Result<StoreContents> Contents(const Table& table, const KeyRange& range, int64_t now_us);
 
+  std::atomic<bool> is_stalled_ = false;
   std::shared_ptr<TabletFiles> files_;
   std::unique_ptr<rocksdb::Env> env_;
   std::shared_ptr<GarbageFilterFactory> garbage_;

@@ -4,6 +4,7 @@
 
 #include <string>
 
+#include "tablets/store/cache_only.h"
 #include "tablets/store/rocksdb_status.h"
 
 namespace tusk::tablets {
@@ -16,10 +17,15 @@ static_assert(kRocksdbVersion <= 708 || kRocksdbVersion >= 807,
 
 thread_local std::string last_read_failure;
 
+rocksdb::Iterator* NewIterator(rocksdb::DB& database, rocksdb::ReadOptions options) {
+  if (CacheOnly::IsActive()) options.max_skippable_internal_keys = CacheOnly::kMaxSkippedKeys;
+  return database.NewIterator(options);
+}
+
 }  // namespace
 
 CheckedIterator::CheckedIterator(rocksdb::DB& database, const rocksdb::ReadOptions& options, rocksdb::WriteBatchWithIndex* batch)
-    : iterator_(batch == nullptr ? database.NewIterator(options) : batch->NewIteratorWithBase(database.NewIterator(options))) {}
+    : iterator_(batch == nullptr ? NewIterator(database, options) : batch->NewIteratorWithBase(NewIterator(database, options))) {}
 
 void CheckedIterator::NoteFailedRead(const Status& failure) {
   ++failed_reads_;

@@ -26,22 +26,45 @@ class CheckedIterator {
   // Fails the iterators that the calling thread has.
   static void NoteFailedRead(const Status& failure);
 
-  void SeekToFirst() { iterator_->SeekToFirst(); }
-  void SeekToLast() { iterator_->SeekToLast(); }
-  void Seek(const rocksdb::Slice& key) { iterator_->Seek(key); }
-  void SeekForPrev(const rocksdb::Slice& key) { iterator_->SeekForPrev(key); }
-  void Next() { iterator_->Next(); }
+  void SeekToFirst() {
+    Move([&] { iterator_->SeekToFirst(); });
+  }
+  void SeekToLast() {
+    Move([&] { iterator_->SeekToLast(); });
+  }
+  void Seek(const rocksdb::Slice& key) {
+    Move([&] { iterator_->Seek(key); });
+  }
+  void SeekForPrev(const rocksdb::Slice& key) {
+    Move([&] { iterator_->SeekForPrev(key); });
+  }
+  void Next() {
+    Move([&] { iterator_->Next(); });
+  }
 
-  bool Valid() const { return failed_reads_ == earlier_failed_reads_ && iterator_->Valid(); }
-  rocksdb::Slice key() const { return iterator_->key(); }
-  rocksdb::Slice value() const { return iterator_->value(); }
+  bool Valid() const { return is_valid_ && failed_reads_ == earlier_failed_reads_; }
+  const rocksdb::Slice& key() const { return key_; }
+  const rocksdb::Slice& value() const { return value_; }
   Status status() const;
 
  private:
+  // The entry is kept here, because each look at it would be two virtual calls. A seek would reset RocksDB's error.
+  template <class Step>
+  void Move(const Step& step) {
+    if (!is_valid_ && !iterator_->status().ok()) return;
+    step();
+    is_valid_ = iterator_->Valid();
+    if (!is_valid_) return;
+    key_ = iterator_->key();
+    value_ = iterator_->value();
+  }
+
   static inline thread_local uint64_t failed_reads_ = 0;
 
   const uint64_t earlier_failed_reads_ = failed_reads_;
   std::unique_ptr<rocksdb::Iterator> iterator_;
+  bool is_valid_ = false;
+  rocksdb::Slice key_, value_;
 };
 
 }  // namespace tusk::tablets

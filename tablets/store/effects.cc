@@ -1,5 +1,7 @@
 #include "tablets/store/effects.h"
 
+#include <glog/logging.h>
+
 #include <algorithm>
 #include <map>
 #include <utility>
@@ -12,8 +14,8 @@
 #include "tablets/model/row_change.h"
 #include "tablets/model/row_filter.h"
 #include "tablets/model/timestamps.h"
-#include "tablets/store/change_log.h"
-#include "tablets/store/replay.h"
+#include "tablets/store/cache_only.h"
+#include "tablets/store/nonces.h"
 #include "tablets/store/rocksdb_status.h"
 #include "tablets/store/row_reader.h"
 
@@ -46,14 +48,28 @@ Result<int64_t> DecodeInt64(std::string_view bytes, const std::string& family, c
                          std::to_string(bytes.size()) + " bytes, and a counter is a big-endian integer of 8");
 }
 
-Status CheckEffectBytes(size_t bytes) {
+}  // namespace
+
+Status Effects::CheckEffectBytes(size_t bytes) {
   if (bytes <= kMaxEffectBytes) return OkStatus();
   return InvalidArgument("the request writes or deletes more than 512 MiB of keys and values; divide it, or use DropRowRange");
 }
 
-}  // namespace
+Status Effects::AddAll(const wire::ChangeRequest& request, const RowTest& test, Repeated<wire::ChangeResult>* results) {
+  test_ = &test;
+  const size_t records = records_.size(), bytes = batch_.GetDataSize();
+  batch_.SetSavePoint();
+  Status added = AddEach(request, results);
+  // A rollback rebuilds the batch's index.
+  CHECK((added.ok() || batch_.GetDataSize() == bytes ? batch_.PopSavePoint() : batch_.RollbackToSavePoint()).ok());
+  if (added.ok()) return added;
+  records_.resize(records);
+  record_.Clear();
+  results->Clear();
+  return added;
+}
 
-Status Effects::AddAll(const wire::ChangeRequest& request, Repeated<wire::ChangeResult>* results) {
+Status Effects::AddEach(const wire::ChangeRequest& request, Repeated<wire::ChangeResult>* results) {
   if (!request.changes().empty() && request.changes(0).has_sequence()) return AddOnce(request, results);
   for (const wire::RowChange& change : request.changes()) {
     if (wire::ChangeResult* const result = results->Add(); Validate(change, result)) TUSK_TRY(Add(change, result));
@@ -98,7 +114,7 @@ bool Effects::Validate(const wire::RowChange& change, wire::ChangeResult* result
 }
 
 Status Effects::Add(const wire::RowChange& change, wire::ChangeResult* result) {
-  TUSK_TRY(change.rules().empty() ? ApplyMutations(change, result) : ApplyRules(change, result->mutable_row()));
+  TUSK_TRY(change.nonce().empty() ? Apply(change, result) : ApplyUnlessRepeated(change, result));
   if (record_.mutations().empty()) return OkStatus();
   record_.set_row_key(change.row_key());
   const size_t bytes = records_.emplace_back(std::exchange(record_, {})).ByteSizeLong();
@@ -142,13 +158,34 @@ void Effects::Record(const bt::Mutation& mutation, int64_t timestamp) {
   }
 }
 
-Status Effects::ApplyMutations(const wire::RowChange& change, wire::ChangeResult* result) {
+Status Effects::ApplyUnlessRepeated(const wire::RowChange& change, wire::ChangeResult* result) {
+  const std::string key = NonceKey(change);
+  std::string stored;
+  if (const rocksdb::Status found = batch_.GetFromBatchAndDB(&database_, {}, key, &stored); !found.IsNotFound()) {
+    TUSK_TRY(ToStatus(found));
+    return DecodeNonceResult(stored, result) ? OkStatus() : DamagedKey(key);
+  }
+  TUSK_TRY(Apply(change, result));
+  return ToStatus(batch_.Put(key, EncodeNonceResult(*result, now_us_)));
+}
+
+Status Effects::Apply(const wire::RowChange& change, wire::ChangeResult* result) {
   bool holds = true;
   if (change.is_conditional()) {
     TUSK_ASSIGN(holds, Matches(change));
     result->set_predicate_matched(holds);
   }
-  for (const bt::Mutation& mutation : holds ? change.mutations() : change.false_mutations()) {
+  if (holds && !change.rules().empty()) TUSK_TRY(ApplyRules(change, result->mutable_row()));
+  return ApplyMutations(change, holds ? change.mutations() : change.false_mutations());
+}
+
+Status Effects::ApplyMutations(const wire::RowChange& change, const Repeated<bt::Mutation>& mutations) {
+  for (const bt::Mutation& mutation : mutations) {
+    if (mutation.has_delete_versions()) {
+      TUSK_ASSIGN(const Repeated<bt::Mutation> deletions, ToColumnDeletions(change.row_key(), mutation.delete_versions()));
+      TUSK_TRY(ApplyMutations(change, deletions));
+      continue;
+    }
     TUSK_ASSIGN(const int64_t timestamp, ChooseTimestamp(change, mutation));
     TUSK_TRY(Mutate(change.row_key(), mutation, timestamp));
     Record(mutation, timestamp);
@@ -170,10 +207,14 @@ Result<bool> Effects::Matches(const wire::RowChange& change) {
   const std::string prefix = RowPrefix(change.row_key());
   CheckedIterator cells = SeekCells(prefix);
   TUSK_TRY(cells.status());
-  if (!cells.Valid() || !cells.key().starts_with(prefix)) return false;
   RowReader reader(table_, now_us_, filter.plan());
-  TUSK_ASSIGN(RowView* const stored, reader.Read(cells));
-  TUSK_TRY(filter.Apply(stored));
+  RowView missing{change.row_key(), {}};
+  RowView* stored = &missing;
+  if (cells.Valid() && cells.key().starts_with(prefix)) {
+    TUSK_ASSIGN(stored, reader.Read(cells));
+    TUSK_TRY(filter.Apply(stored));
+  }
+  if (*test_) return (*test_)(stored);
   return !stored->cells.empty();
 }
 
@@ -208,38 +249,6 @@ Status Effects::UpdateAggregate(const std::string& row, const bt::Mutation& muta
   return ToStatus(batch_.Put(CellKey(column, timestamp), EncodeInt64(number)));
 }
 
-// Expired versions go too. They would otherwise come back when newer ones no longer count against them.
-Status Effects::DeleteVersions(const std::string& row, const bt::Mutation::DeleteFromColumn& deletion) {
-  TUSK_ASSIGN(const Family* const family, table_.GetFamily(deletion.family_name()));
-  uint64_t newer_versions = 0;
-  return DeleteCells(ColumnPrefix(row, family->name, family->generation, deletion.column_qualifier()), [&](int64_t timestamp) {
-    return family->IsGarbage(newer_versions++, timestamp, now_us_) || InTimestampRange(deletion.time_range(), timestamp);
-  });
-}
-
-// A range deletion would make every later read of the tablet slower, so cells are deleted one by one.
-Status Effects::DeleteCells(const std::string& prefix, const std::function<bool(int64_t)>& selects, bool records_families) {
-  // The batch must not change while an iterator reads it.
-  std::vector<std::string> keys;
-  std::string last_kept;
-  size_t bytes = batch_.GetDataSize();
-  CheckedIterator cells = SeekCells(prefix);
-  for (; cells.Valid() && cells.key().starts_with(prefix); cells.Next()) {
-    const std::optional<CellKeyParts> cell = SplitCellKey(View(cells.key()));
-    if (!cell) return DamagedKey(View(cells.key()));
-    if (!selects(cell->timestamp)) {
-      last_kept = View(cells.key());
-      continue;
-    }
-    if (records_families) RecordFamilyDeletion(table_, View(cells.key()), &record_);
-    bytes += keys.emplace_back(View(cells.key())).size();
-    TUSK_TRY(CheckEffectBytes(bytes));
-  }
-  TUSK_TRY(cells.status());
-  for (const std::string& key : keys) TUSK_TRY(ToStatus(batch_.Delete(key)));
-  return NoteEmptySpan(prefix, last_kept, &batch_);
-}
-
 Result<std::optional<Effects::Version>> Effects::FindVersion(const Family& family, const std::string& column_prefix,
                                                              int64_t timestamp) {
   CheckedIterator cells = SeekCells(column_prefix);
@@ -247,6 +256,7 @@ Result<std::optional<Effects::Version>> Effects::FindVersion(const Family& famil
     const std::optional<CellKeyParts> cell = SplitCellKey(View(cells.key()));
     if (!cell) return DamagedKey(View(cells.key()));
     if (family.IsGarbage(newer_versions, cell->timestamp, now_us_)) break;
+    TUSK_TRY(CacheOnly::Check(cells.value().size() + newer_versions * cells.key().size()));
     if (cell->timestamp <= timestamp) return std::optional(Version{cell->timestamp, cells.value().ToString()});
   }
   TUSK_TRY(cells.status());

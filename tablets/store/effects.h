@@ -11,6 +11,7 @@
 #include <string>
 #include <vector>
 
+#include "tablets/model/row_change.h"
 #include "tablets/model/table.h"
 #include "tablets/store/checked_iterator.h"
 
@@ -26,9 +27,9 @@ class Effects {
         last_server_time_us_(last_server_time_us),
         keeps_records_(keeps_records) {}
 
-  // Each change gets a result, and sees the effects of those before it. After an error the batch is of no use. If the changes
+  // Each change gets a result, and sees the effects of those before it. After an error, none has been added. If the changes
   // have sequence numbers, no other such request may run until this one is applied.
-  Status AddAll(const wire::ChangeRequest& request, Repeated<wire::ChangeResult>* results);
+  Status AddAll(const wire::ChangeRequest& request, const RowTest& test, Repeated<wire::ChangeResult>* results);
   rocksdb::WriteBatch* batch() { return batch_.GetWriteBatch(); }
   // What the change stream is to say of the changes, without commit times. There are none unless `keeps_records` is set.
   std::vector<wire::ChangeRecord> TakeRecords() { return std::move(records_); }
@@ -41,10 +42,15 @@ class Effects {
     std::string value;
   };
 
+  static Status CheckEffectBytes(size_t bytes);
+  Status AddEach(const wire::ChangeRequest& request, Repeated<wire::ChangeResult>* results);
   Status AddOnce(const wire::ChangeRequest& request, Repeated<wire::ChangeResult>* results);
   bool Validate(const wire::RowChange& change, wire::ChangeResult* result) const;
   Status Add(const wire::RowChange& change, wire::ChangeResult* result);
-  Status ApplyMutations(const wire::RowChange& change, wire::ChangeResult* result);
+  Status ApplyUnlessRepeated(const wire::RowChange& change, wire::ChangeResult* result);
+  Status Apply(const wire::RowChange& change, wire::ChangeResult* result);
+  Status ApplyMutations(const wire::RowChange& change, const Repeated<bt::Mutation>& mutations);
+  Result<Repeated<bt::Mutation>> ToColumnDeletions(const std::string& row, const bt::Mutation::DeleteVersions& deletion);
   // Returns the timestamp of the cell that the mutation writes. For a deletion, the result has no meaning.
   Result<int64_t> ChooseTimestamp(const wire::RowChange& change, const bt::Mutation& mutation);
   void Record(const bt::Mutation& mutation, int64_t timestamp);
@@ -66,6 +72,7 @@ class Effects {
   const Table& table_;
   const int64_t now_us_, last_server_time_us_;
   const bool keeps_records_;
+  const RowTest* test_ = nullptr;
   int64_t server_time_us_ = 0;
   // The first is that of the change that is being added.
   wire::ChangeRecord record_;

@@ -4,6 +4,7 @@
 #include "tablets/model/change_stream.h"
 #include "tablets/store/change_log.h"
 #include "tablets/store/checked_iterator.h"
+#include "tablets/store/nonces.h"
 #include "tablets/store/rocksdb_status.h"
 
 namespace tusk::tablets {
@@ -18,9 +19,10 @@ class GarbageFilter final : public rocksdb::CompactionFilter {
 
   const char* Name() const override { return "GarbageFilter"; }
 
-  bool Filter(int, const rocksdb::Slice& key, const rocksdb::Slice&, std::string*, bool*) const override {
+  bool Filter(int, const rocksdb::Slice& key, const rocksdb::Slice& value, std::string*, bool*) const override {
     const std::optional<CellKeyParts> cell = SplitCellKey(View(key));
-    if (!cell) return IsUnneededChange(View(key), changes_expire_before_us_, range_);
+    if (!cell)
+      return IsExpiredNonce(View(key), View(value), now_us_) || IsUnneededChange(View(key), changes_expire_before_us_, range_);
     if (cell->row_prefix != row_prefix_) {
       row_prefix_ = cell->row_prefix;
       is_foreign_row_ = !range_.Contains(RowOfPrefix(row_prefix_));

@@ -22,11 +22,24 @@ RowLocks::Guard::Guard(RowLocks& locks, std::vector<std::string> rows) : locks_(
     if (!status_.ok()) return;
   }
   for (const std::string& row : rows_) {
-    std::deque<Guard*>& queue = locks_.queues_[row];
+    std::vector<Guard*>& queue = locks_.queues_[row];
     if (!queue.empty()) ++rows_awaited_;
     queue.push_back(this);
   }
   granted_.wait(lock, [&] { return rows_awaited_ == 0; });
+}
+
+bool RowLocks::Guard::TryAdd(const std::vector<std::string>& rows) {
+  const std::lock_guard lock(locks_.mutex_);
+  const auto is_taken = [this](const std::string& row) {
+    const auto queue = locks_.queues_.find(row);
+    return queue != locks_.queues_.end() && queue->second.front() != this;
+  };
+  if (locks_.is_all_locked_ || std::ranges::any_of(rows, is_taken)) return false;
+  for (const std::string& row : rows) {
+    if (locks_.queues_.try_emplace(row, 1, this).second) rows_.push_back(row);
+  }
+  return true;
 }
 
 RowLocks::Guard::~Guard() {
@@ -34,7 +47,7 @@ RowLocks::Guard::~Guard() {
   const std::lock_guard lock(locks_.mutex_);
   for (const std::string& row : rows_) {
     const auto queue = locks_.queues_.find(row);
-    queue->second.pop_front();
+    queue->second.erase(queue->second.begin());
     if (queue->second.empty()) {
       locks_.queues_.erase(queue);
     } else if (Guard* const next = queue->second.front(); --next->rows_awaited_ == 0) {

@@ -5,7 +5,6 @@
 #pragma once
 
 #include <condition_variable>
-#include <deque>
 #include <mutex>
 #include <string>
 #include <unordered_map>
@@ -17,7 +16,7 @@ namespace tusk::tablets {
 
 class RowLocks {
  public:
-  // Each waiting request holds a thread, so one row may not take them all.
+  // Each waiting request holds memory or a thread, so one row may not take it all.
   static constexpr size_t kMaxWaitersPerRow = 1000;
   // Fails if no further request may join a queue of this length, whose first one holds the row.
   static Status CheckHasRoom(const std::string& row, size_t queued);
@@ -26,10 +25,14 @@ class RowLocks {
    public:
     // Waits for the rows, which may repeat.
     Guard(RowLocks& locks, std::vector<std::string> rows);
+    // It holds no row at first.
+    explicit Guard(RowLocks& locks) : locks_(locks) {}
     ~Guard();
     Guard(const Guard&) = delete;
     // kResourceExhausted: too many requests wait for one of the rows, and none of them is locked.
     const Status& status() const { return status_; }
+    // Adds all of the rows without waiting, or none if another guard has one or all rows are wanted.
+    bool TryAdd(const std::vector<std::string>& rows);
 
    private:
     RowLocks& locks_;
@@ -48,7 +51,7 @@ class RowLocks {
   std::condition_variable changed_;
   bool is_all_locked_ = false;
   // The first guard in a queue holds the row.
-  std::unordered_map<std::string, std::deque<Guard*>> queues_;
+  std::unordered_map<std::string, std::vector<Guard*>> queues_;
 };
 
 }  // namespace tusk::tablets

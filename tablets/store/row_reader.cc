@@ -9,6 +9,7 @@
 #include "tablets/model/key_range.h"
 #include "tablets/model/limits.h"
 #include "tablets/model/row_filter.h"
+#include "tablets/store/cache_only.h"
 #include "tablets/store/cell_store.h"
 #include "tablets/store/rocksdb_status.h"
 
@@ -86,7 +87,8 @@ class PageReader {
       page_.set_row_count(page_.row_count() + 1);
     }
     const bool has_all_rows = request_.max_rows() > 0 && page_.row_count() >= request_.max_rows();
-    if (has_all_rows || encoded_.view().size() >= kPageBytes || rows_.bytes_scanned() >= kMaxScannedBytes) {
+    if (has_all_rows || encoded_.view().size() >= kPageBytes ||
+        rows_.bytes_scanned() >= (CacheOnly::IsActive() ? CacheOnly::kMaxBytes / 2 : kMaxScannedBytes)) {
       page_.set_last_row(row->key.data(), row->key.size());
     }
     return OkStatus();
@@ -115,6 +117,7 @@ Result<RowView*> RowReader::Read(CheckedIterator& cells) {
   const Family* family = nullptr;
   auto span = plan_.columns.begin();
   while (cells.Valid() && cells.key().starts_with(row_prefix_)) {
+    TUSK_TRY(CacheOnly::Check(bytes_scanned_));
     const std::optional<CellKeyParts> cell = SplitCellKey(View(cells.key()));
     if (!cell || cell->family.starts_with(kAfterAllKeys)) return DamagedKey(View(cells.key()));
     const std::string_view column = cell->column_prefix.substr(row_prefix_.size());
@@ -138,6 +141,7 @@ Result<RowView*> RowReader::Read(CheckedIterator& cells) {
 Status RowReader::ReadColumn(CheckedIterator& cells, const Family& family, CellKeyParts cell) {
   const uint64_t max_cells = stored_.size() + std::min(plan_.max_versions, plan_.max_cells - stored_.size());
   for (uint64_t newer = 0; cell.timestamp >= plan_.oldest_us && !family.IsGarbage(newer, cell.timestamp, now_us_); ++newer) {
+    TUSK_TRY(CacheOnly::Check(bytes_scanned_ + cells.value().size()));
     const bool is_too_new = cell.timestamp > plan_.newest_us;
     if (!is_too_new) TUSK_TRY(Keep(family, cell, View(cells.value())));
     if (stored_.size() == max_cells || family.IsGarbage(newer + 1, cell.timestamp, now_us_)) break;
@@ -171,6 +175,7 @@ Status RowReader::Keep(const Family& family, const CellKeyParts& cell, std::stri
 void RowReader::SkipTo(CheckedIterator& cells, std::string_view prefix, std::string_view rest) {
   constexpr int kStepsThatCostASeek = 8;
   constexpr uint64_t kManyDeletions = 64, kLargeValueBytes = 16 << 10;
+  // The prefix may be a part of the iterator's own key.
   target_.assign(prefix).append(rest);
   for (int step = 0; step < kStepsThatCostASeek; ++step) {
     bytes_scanned_ += cells.key().size() + cells.value().size();

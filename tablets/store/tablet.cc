@@ -2,14 +2,11 @@
 
 #include <glog/logging.h>
 
-#include <array>
-
 #include "common/base/invariants.h"
 #include "common/base/try.h"
-#include "tablets/store/effects.h"
-#include "tablets/store/replay.h"
 #include "tablets/store/rocksdb_status.h"
 #include "tablets/store/row_reader.h"
+#include "tablets/store/write_group.h"
 
 namespace tusk::tablets {
 
@@ -18,17 +15,18 @@ Tablet::Tablet(std::string id, KeyRange range, std::unique_ptr<CellStore> store,
   store_->StartReclaiming();
 }
 
-Status Tablet::Execute(const Table& table, const wire::TabletRequest& request, wire::TabletReply* reply) {
+Status Tablet::Execute(const Table& table, const wire::TabletRequest& request, wire::TabletReply* reply, const RowTest& test) {
   switch (request.operation_case()) {
     case wire::TabletRequest::kRead: return Read(table, request.read(), reply->mutable_page());
-    case wire::TabletRequest::kChange: return Change(table, request.change(), reply->mutable_results());
+    case wire::TabletRequest::kChange:
+      return WriteGroup(*this, table).CommitAlone({request.change(), test, reply->mutable_results()});
     case wire::TabletRequest::kDrop: return Drop(table, KeyRange::From(request.drop()));
     case wire::TabletRequest::kReadChanges: return ReadChanges(request.read_changes(), reply->mutable_changes());
     case wire::TabletRequest::kAwaitWrites: return AwaitWrites(KeyRange::From(request.await_writes()));
     case wire::TabletRequest::kCompact: {
       const KeyRange rows = KeyRange::From(request.compact().rows());
       TUSK_TRY(CheckServed(rows));
-      const Status compacted = store_->Compact(request.compact().is_major());
+      const Status compacted = request.compact().only_flushes() ? store_->Flush() : store_->Compact(request.compact().is_major());
       // A tablet that has moved meanwhile has left the new files behind.
       TUSK_TRY(CheckServed(rows));
       return compacted;
@@ -43,65 +41,11 @@ Status Tablet::Execute(const Table& table, const wire::TabletRequest& request, w
 
 Status Tablet::Read(const Table& table, const wire::ReadRequest& request, wire::RowPage* page) {
   if (request.ranges().empty()) return OkStatus();
-  CountRequest(request.ranges(0).start());
   const Status read = ReadPage(store_->database(), table, request, clock_.WallMillis() * 1000, page);
   // This comes second: rows that are still served here cannot have been changed elsewhere during the read.
   TUSK_TRY(CheckServed({request.ranges(0).start(), request.ranges().rbegin()->end()}));
+  if (read.ok()) CountRequest(request.ranges(0).start());
   return read;
-}
-
-Status Tablet::Change(const Table& table, const wire::ChangeRequest& request, Repeated<wire::ChangeResult>* results) {
-  if (request.changes().empty()) return OkStatus();
-  const wire::RowChange& first = request.changes(0);
-  CountRequest(first.row_key());
-  QueuedWrite write{table, request, results};
-  if (CanJoinGroup(table, request)) {
-    queues_.Run(first.row_key(), &write, [this](std::span<QueuedWrite* const> group) { LockAndChange(group); });
-  } else {
-    LockAndChange(std::array{&write});
-  }
-  return write.status;
-}
-
-void Tablet::LockAndChange(std::span<QueuedWrite* const> group) {
-  const wire::ChangeRequest& request = group.front()->request;
-  std::vector<std::string> rows;
-  for (const wire::RowChange& change : request.changes()) rows.push_back(change.row_key());
-  const auto [first, last] = std::ranges::minmax_element(rows);
-  const KeyRange span{*first, *last + '\0'};
-  if (request.changes(0).has_sequence()) rows.emplace_back(kNoRow);
-  const RowLocks::Guard guard(locks_, std::move(rows));
-  const Status admitted = guard.status().ok() ? CheckServed(span) : guard.status();
-  if (admitted.ok()) return ChangeTogether(group);
-  for (QueuedWrite* const write : group) write->status = admitted;
-}
-
-void Tablet::ChangeTogether(std::span<QueuedWrite* const> group) {
-  const std::optional<wire::ChangeStream> stream = CurrentChangeStream();
-  // This is read before the clock, so that a concurrent write does not make the clock seem to be behind.
-  const int64_t last_server_time_us = store_->server_time_us();
-  auto effects = std::make_unique<Effects>(store_->database(), group.front()->table, clock_.WallMillis() * 1000,
-                                           last_server_time_us, stream.has_value());
-  Status done = failure().ok() ? OkStatus() : Status(Code::kNotLeader, "tablet " + id_ + " has failed");
-  for (QueuedWrite* const write : group) {
-    write->results->Clear();
-    if (done.ok()) done = effects->AddAll(write->request, write->results);
-  }
-  if (!done.ok() && group.size() > 1) {
-    // Nothing has been logged, and one write must not fail the others.
-    effects.reset();
-    ChangeTogether(group.first(group.size() / 2));
-    return ChangeTogether(group.subspan(group.size() / 2));
-  }
-  if (done.ok() && effects->server_time_us() > 0) {
-    store_->RaiseServerTime(effects->server_time_us());
-    done = NoteServerTime(effects->server_time_us(), effects->batch());
-  }
-  if (std::vector<wire::ChangeRecord> records = effects->TakeRecords(); done.ok()) {
-    done = stream && !records.empty() ? LogAndApplyWithRecords(*stream, std::move(records), effects->batch())
-                                      : LogAndApply(effects->batch());
-  }
-  for (QueuedWrite* const write : group) write->status = done;
 }
 
 Status Tablet::Drop(const Table& table, const KeyRange& rows) {
@@ -133,13 +77,20 @@ Status Tablet::Reclaim(const std::stop_token& stop) {
 
 Status Tablet::LogAndApply(rocksdb::WriteBatch* batch) {
   if (batch->Count() == 0) return OkStatus();
-  TUSK_TRY(store_->CheckWritable());
-  {
-    const std::lock_guard lock(mutex_);
-    if (!first_after_checkpoint_) first_after_checkpoint_ = log_.next_sequence();
-    if (!first_unflushed_) first_unflushed_ = first_after_checkpoint_;
-  }
+  TUSK_TRY(PrepareToLog());
   TUSK_TRY(log_.Append(id_, batch->Data()));
+  return ApplyLogged(batch);
+}
+
+Status Tablet::PrepareToLog() {
+  TUSK_TRY(store_->CheckWritable());
+  const std::lock_guard lock(mutex_);
+  if (!first_after_checkpoint_) first_after_checkpoint_ = log_.next_sequence();
+  if (!first_unflushed_) first_unflushed_ = first_after_checkpoint_;
+  return OkStatus();
+}
+
+Status Tablet::ApplyLogged(rocksdb::WriteBatch* batch) {
   const Status applied = store_->Apply(batch);
   if (applied.ok()) return OkStatus();
   const std::lock_guard lock(mutex_);

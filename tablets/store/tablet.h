@@ -14,10 +14,10 @@
 #include <string>
 
 #include "tablets/model/load_sample.h"
+#include "tablets/model/row_change.h"
 #include "tablets/store/cell_store.h"
 #include "tablets/store/change_log.h"
 #include "tablets/store/row_locks.h"
-#include "tablets/store/row_queues.h"
 #include "tablets/store/write_ahead_log.h"
 
 namespace tusk::tablets {
@@ -30,7 +30,7 @@ class Tablet {
   Tablet(std::string id, KeyRange range, std::unique_ptr<CellStore> store, WriteAheadLog& log, const Clock& clock);
 
   // Reads, changes, drops or measures rows.
-  Status Execute(const Table& table, const wire::TabletRequest& request, wire::TabletReply* reply);
+  Status Execute(const Table& table, const wire::TabletRequest& request, wire::TabletReply* reply, const RowTest& test = nullptr);
   // Adds rows of a bulk load, all or none, and returns when they are durable. `source` gives the table as it is at that moment.
   Status Load(const TableSource& source, const wire::LoadRequest& request, const Commit& commit);
 
@@ -63,23 +63,25 @@ class Tablet {
   Status failure() const;
   // Returns the requests since the last call.
   LoadSample TakeLoad();
+  const std::string& id() const { return id_; }
   const CellStore& store() const { return *store_; }
   // For tests, once the changes that were replayed into the store are flushed. It waits for writes and checkpoints.
   Status CheckInvariants();
 
  private:
+  friend class WriteGroup;
+
   // No row has this key. Its lock orders the writes of the closed time and of the writers' sequence numbers.
   static constexpr char kNoRow[] = "";
 
   Status Read(const Table& table, const wire::ReadRequest& request, wire::RowPage* page);
-  Status Change(const Table& table, const wire::ChangeRequest& request, Repeated<wire::ChangeResult>* results);
-  // The writes change the same rows, which the caller of the second has locked.
-  void LockAndChange(std::span<QueuedWrite* const> group);
-  void ChangeTogether(std::span<QueuedWrite* const> group);
   Status Drop(const Table& table, const KeyRange& rows);
   // All rows must be locked.
   Status ApplyLoad(const TableSource& source, const wire::LoadRequest& request, const std::function<Status()>& apply);
   Status LogAndApply(rocksdb::WriteBatch* batch);
+  // Its steps before and after the log.
+  Status PrepareToLog();
+  Status ApplyLogged(rocksdb::WriteBatch* batch);
   std::optional<wire::ChangeStream> CurrentChangeStream() const;
   Status LogAndApplyWithRecords(const wire::ChangeStream& stream, std::vector<wire::ChangeRecord> records,
                                 rocksdb::WriteBatch* batch);
@@ -97,7 +99,6 @@ class Tablet {
   const std::unique_ptr<CellStore> store_;
   WriteAheadLog& log_;
   const Clock& clock_;
-  RowQueues queues_;
   RowLocks locks_;
   ChangeLog changes_{store_->database(), clock_};
 

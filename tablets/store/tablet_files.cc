@@ -3,6 +3,7 @@
 #include <rocksdb/env.h>
 
 #include "common/base/try.h"
+#include "tablets/store/cache_only.h"
 #include "tablets/store/checked_iterator.h"
 #include "tablets/store/rocksdb_status.h"
 
@@ -31,7 +32,8 @@ class TableFileReader final : public rocksdb::FSRandomAccessFile {
 
   IOStatus Read(uint64_t offset, size_t bytes, const IOOptions&, rocksdb::Slice* result, char* scratch,
                 IODebugContext*) const override {
-    const Result<size_t> read = in_->ReadAt(offset, std::as_writable_bytes(std::span(scratch, bytes)));
+    const Result<size_t> read = CacheOnly::IsActive() ? Result<size_t>(CacheOnly::Refusal())
+                                                      : in_->ReadAt(offset, std::as_writable_bytes(std::span(scratch, bytes)));
     *result = rocksdb::Slice(scratch, read.ok() ? *read : 0);
     return NoteRead(read.status());
   }
@@ -148,6 +150,7 @@ IOStatus TabletFiles::NewRandomAccessFile(const std::string& path, const rocksdb
                                           std::unique_ptr<rocksdb::FSRandomAccessFile>* file, IODebugContext* debug) {
   const std::optional<TableFile> table_file = FindTableFile(path);
   if (!table_file) return target()->NewRandomAccessFile(path, options, file, debug);
+  if (CacheOnly::IsActive()) return NoteRead(CacheOnly::Refusal());
   auto in = dfs_->Open(directory_ + "/" + *table_file->dfs_name);
   if (in.ok()) *file = std::make_unique<TableFileReader>(std::move(*in));
   return NoteRead(in.status());

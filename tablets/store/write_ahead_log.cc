@@ -30,10 +30,11 @@ WriteAheadLog::WriteAheadLog(std::shared_ptr<dfs::FileSystem> dfs, std::string d
       segment_bytes_(segment_bytes),
       confirm_alive_(std::move(confirm_alive)) {}
 
-Status WriteAheadLog::Append(std::string_view tablet, std::string_view batch) {
+Status WriteAheadLog::Append(std::span<const Entry> entries) {
+  if (entries.empty()) return OkStatus();
   std::unique_lock lock(mutex_);
   TUSK_TRY(problem_);
-  AppendLogEntry({next_sequence_++, tablet, batch}, &waiting_);
+  for (const Entry& entry : entries) AppendLogEntry({next_sequence_++, entry.tablet, entry.batch}, &waiting_);
   const std::shared_ptr<const Outcome> outcome = waiting_outcome_;
   while (!outcome->has_value()) {
     if (is_writing_) {

@@ -12,11 +12,13 @@
 // Thread:     any.
 #pragma once
 
+#include <array>
 #include <condition_variable>
 #include <deque>
 #include <functional>
 #include <memory>
 #include <mutex>
+#include <span>
 #include <string>
 
 #include "dfs/client/file_system.h"
@@ -29,7 +31,11 @@ class WriteAheadLog {
   WriteAheadLog(std::shared_ptr<dfs::FileSystem> dfs, std::string directory, uint64_t segment_bytes,
                 std::function<Status()> confirm_alive);
 
-  Status Append(std::string_view tablet, std::string_view batch);
+  struct Entry {
+    std::string_view tablet, batch;
+  };
+  Status Append(std::span<const Entry> entries);
+  Status Append(std::string_view tablet, std::string_view batch) { return Append(std::array{Entry{tablet, batch}}); }
   // Makes appends fail. Those that are waiting may or may not be in the log.
   void Stop();
   // If appends are refused after a failure, this tries to end that.

@@ -10,17 +10,14 @@ namespace {
 
 bt::ReadRowsResponse ChunksOf(const std::vector<Row>& rows) {
   bt::ReadRowsResponse all;
-  ChunkWriter writer([&](const bt::ReadRowsResponse& reply) {
-    all.MergeFrom(reply);
-    return OkStatus();
-  });
+  ChunkWriter writer([&](std::string_view reply) { CHECK(all.MergeFromString(std::string(reply))); });
   for (const Row& row : rows) {
     RowView view{row.key, {}};
     for (const RowCell& cell : row.cells)
       view.cells.push_back({cell.family, cell.qualifier, cell.timestamp_us, cell.value, cell.label});
-    CHECK(writer.Add(view).ok());
+    writer.Add(view);
   }
-  CHECK(writer.Flush().ok());
+  writer.Flush();
   return all;
 }
 
