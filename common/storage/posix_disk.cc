@@ -9,6 +9,7 @@
 #include <array>
 #include <cerrno>
 #include <filesystem>
+#include <mutex>
 #include <system_error>
 #include <utility>
 
@@ -92,11 +93,13 @@ class PosixFile final : public File {
     }
   }
 
+  // Linux reports lost pages only once, so a later or concurrent sync would claim that they are on disk.
   Status Sync() override {
-    while (::fdatasync(fd_) != 0) {
-      if (errno != EINTR) return Failed("sync", path_, errno);
+    const std::lock_guard lock(sync_mutex_);
+    while (sync_error_ == 0 && ::fdatasync(fd_) != 0) {
+      if (errno != EINTR) sync_error_ = errno;
     }
-    return OkStatus();
+    return sync_error_ == 0 ? OkStatus() : Failed("sync", path_, sync_error_);
   }
 
   Status Truncate(uint64_t size) override {
@@ -140,6 +143,8 @@ class PosixFile final : public File {
     return writable_ ? OkStatus() : FailedPrecondition("cannot write " + path_ + ": it was opened for reading only");
   }
 
+  std::mutex sync_mutex_;
+  int sync_error_ = 0;
   const int fd_;
   const bool writable_;
   const std::string path_;
