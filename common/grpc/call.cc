@@ -1,5 +1,6 @@
 #include "common/grpc/call.h"
 
+#include <array>
 #include <future>
 
 #include "common/base/try.h"
@@ -118,23 +119,33 @@ Task<Status> GrpcCall::ReadBody(std::string* message, size_t length) {
 }
 
 Task<Status> GrpcCall::Decompress(std::string* message) {
-  constexpr size_t kMaxRatioOfDeflate = 1032, kMaxBytesOnLoop = 1 << 20;
+  constexpr size_t kUsualRatio = 16, kMaxRatioOfDeflate = 1032, kMaxBytesOnLoop = 1 << 20;
   const std::string_view encoding = Header("grpc-encoding");
   if (encoding.empty() || encoding == "identity")
     co_return Internal("a request is compressed, but the call has no grpc-encoding");
   if (encoding != "gzip" && encoding != "deflate")
     co_return Status(Code::kUnimplemented, "this grpc-encoding is not supported; use gzip or deflate");
-  const size_t max_bytes = std::min(session_.options().max_request_bytes, message->size() * kMaxRatioOfDeflate);
-  TUSK_CO_TRY(co_await request_bytes_.Admit(max_bytes));
-  const auto decode = [this, message, max_bytes]() -> Status {
+  size_t max_bytes = 0;
+  const auto decode = [this, message, &max_bytes]() -> Status {
     Result<std::string> plain = compress::DecodeWhole(*compress::MakeZlibDecoder(), *message, max_bytes);
     if (plain.status().code() == Code::kCorruption) return Internal("cannot decompress the request: " + plain.status().message());
     TUSK_ASSIGN(*message, std::move(plain));
     request_bytes_.Resize(message->size());
     return OkStatus();
   };
-  if (max_bytes <= kMaxBytesOnLoop) co_return decode();
-  co_return co_await link().resources.RunBlocking(decode);
+  Status decoded;
+  for (const size_t ratio : std::array{kUsualRatio, kMaxRatioOfDeflate}) {
+    max_bytes = std::min(session_.options().max_request_bytes, message->size() * ratio);
+    CallResources::Reservation plain_bytes(link().resources);
+    TUSK_CO_TRY(co_await plain_bytes.Admit(max_bytes));
+    if (max_bytes <= kMaxBytesOnLoop) {
+      decoded = decode();
+    } else {
+      decoded = co_await link().resources.RunBlocking(decode);
+    }
+    if (decoded.ok()) break;
+  }
+  co_return decoded;
 }
 
 Task<Result<bool>> GrpcCall::Read(std::string* message, Duration patience) {
@@ -143,6 +154,8 @@ Task<Result<bool>> GrpcCall::Read(std::string* message, Duration patience) {
   while (input_.size() - taken_ < kMessagePrefixBytes) {
     if (has_all_input_ && taken_ == input_.size()) co_return false;
     if (has_all_input_) co_return TruncatedMessage();
+    // An idle stream keeps no buffer.
+    input_.substr(std::exchange(taken_, 0)).swap(input_);
     TUSK_CO_TRY(co_await AwaitInput(patience));
   }
   const std::string_view prefix = TakeInput(kMessagePrefixBytes);

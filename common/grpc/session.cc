@@ -160,6 +160,11 @@ void GrpcSession::Receive(std::string_view bytes) {
 }
 
 void GrpcSession::Start(std::shared_ptr<GrpcCall> call) {
+  // The GOAWAY that is waiting to be sent tells the client that it may repeat this call.
+  if (is_draining_) {
+    nghttp2_submit_rst_stream(http2_, NGHTTP2_FLAG_NONE, call->stream_, NGHTTP2_REFUSED_STREAM);
+    return;
+  }
   if (!call->Header("content-type").starts_with("application/grpc") || call->Header(":method") != "POST") {
     const nghttp2_nv unsupported_media = MakeHeader(":status", "415");
     nghttp2_submit_response(http2_, call->stream_, &unsupported_media, 1, nullptr);
@@ -251,6 +256,7 @@ void GrpcSession::Tick(TimePoint now) {
 }
 
 void GrpcSession::Drain() {
+  is_draining_ = true;
   nghttp2_submit_goaway(http2_, NGHTTP2_FLAG_NONE, nghttp2_session_get_last_proc_stream_id(http2_), NGHTTP2_NO_ERROR, nullptr, 0);
   for (const auto& [stream, call] : calls_) call->StopReading();
   link_.wake();

@@ -66,7 +66,7 @@ class GrpcSession final : public Protocol, public std::enable_shared_from_this<G
   std::vector<std::shared_ptr<GrpcCall>> arrived_;
   size_t running_handlers_ = 0;
   std::string* out_ = nullptr;
-  bool has_greeted_ = false, has_failed_ = false;
+  bool has_greeted_ = false, is_draining_ = false, has_failed_ = false;
 };
 
 }  // namespace tusk::serve

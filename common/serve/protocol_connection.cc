@@ -1,5 +1,7 @@
 #include "common/serve/protocol_connection.h"
 
+#include <linux/sockios.h>
+#include <sys/ioctl.h>
 #include <sys/socket.h>
 
 #include <boost/asio/post.hpp>
@@ -18,6 +20,12 @@ constexpr int kStepsPerTurn = 8;
 Step StepOf(ssize_t result, Wait if_blocked) {
   if (result > 0) return {static_cast<size_t>(result), Wait::kNothing};
   return {0, result < 0 && (errno == EAGAIN || errno == EINTR) ? if_blocked : Wait::kEnd};
+}
+
+// They would be dropped if the client sent anything to the closed socket.
+bool HasUnsentBytes(int fd) {
+  int bytes = 0;
+  return ::ioctl(fd, SIOCOUTQNSD, &bytes) == 0 && bytes > 0;
 }
 
 }  // namespace
@@ -41,8 +49,9 @@ void ProtocolConnection::Tick(TimePoint now) {
   // So long does a client have to take the last output.
   constexpr int kLingeringTicks = 5;
   protocol_->Tick(now);
-  if (protocol_->IsFinished()) ++ticks_after_end_;
-  if (ticks_after_end_ > kLingeringTicks) Close();
+  if (!protocol_->IsFinished()) return;
+  ++ticks_after_end_;
+  ticks_after_end_ > kLingeringTicks ? Close() : Wake();
 }
 
 void ProtocolConnection::Close() {
@@ -89,7 +98,7 @@ void ProtocolConnection::Write() {
       if (output_.capacity() > 4 * Protocol::kOutputBytes) output_.shrink_to_fit();
       protocol_->TakeOutput(&output_);
     }
-    if (output_.empty() && protocol_->IsFinished()) return Close();
+    if (output_.empty() && protocol_->IsFinished() && !HasUnsentBytes(socket_.native_handle())) return Close();
     if (output_.empty()) return;
     const auto rest = std::span<const char>(output_).subspan(sent_);
     const Step step = tls_ ? tls_->Write(rest)
