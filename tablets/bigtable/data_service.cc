@@ -133,11 +133,18 @@ Task<Status> DataService::ReadRows(serve::GrpcCall* call, bt::ReadRowsRequest* r
   TUSK_CO_TRY(CheckNamesNoView(*request));
   TUSK_CO_ASSIGN(const auto table, co_await TableOf(call, request->table_name(), Permission::kRead));
   TUSK_CO_ASSIGN(Scan scan, ToScan(*request, *table));
+  const bool is_of_one_row = request->rows().row_keys_size() == 1 && request->rows().row_ranges().empty();
   for (bool is_first_page = true; !scan.done(); is_first_page = false) {
     if (!is_first_page) {
       co_await serve::Yield();
       TUSK_CO_TRY(co_await call->AwaitRoom());
       TUSK_CO_TRY(co_await TableOf(call, request->table_name(), Permission::kRead));
+    }
+    // Scans whose clients read slowly must leave room for small calls.
+    constexpr size_t kUsualPageBytes = 1 << 20;
+    serve::CallResources::Reservation page_bytes(call->link().resources);
+    if (!is_of_one_row) {
+      TUSK_CO_TRY(co_await page_bytes.Admit(kUsualPageBytes));
     }
     TUSK_CO_ASSIGN(const wire::RowPage page, co_await router_.ReadPage(table.get(), &scan, WhenCancelled(call)));
     TUSK_CO_TRY(SendPage(page, call));

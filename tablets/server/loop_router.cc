@@ -62,23 +62,26 @@ Task<void> LoopRouter::ChangeHere(std::span<LocalRequest> requests) {
     }
   };
   co_await serve::AwaitCallback(submit);
-  for (SubmittedChange& change : changes) {
+  const auto finish = [&](size_t index) {
+    SubmittedChange& change = changes[index];
     LocalRequest& local = *change.local;
-    bool has_run = false;
-    const auto finish = [&] {
-      has_run = true;
-      if (!change.outcome)
-        change.outcome = change.admission.open.tablet->Execute(*change.admission.table, local.request, &local.reply, local.test);
-      return open_.Confirm(change.admission, local.request, local.reply, *change.outcome);
-    };
-    if (change.outcome && open_.HasLease()) {
-      local.status = finish();
-      continue;
-    }
-    local.status = co_await RunBlocking(finish);
-    if (change.outcome && !has_run)
-      local.status = Unavailable("this write may or may not have taken effect: " + local.status.message());
-  }
+    if (!change.outcome)
+      change.outcome = change.admission.open.tablet->Execute(*change.admission.table, local.request, &local.reply, local.test);
+    local.status = open_.Confirm(change.admission, local.request, local.reply, *change.outcome);
+  };
+  std::vector<size_t> blocking;
+  for (size_t i = 0; i < changes.size(); ++i)
+    changes[i].outcome.has_value() && open_.HasLease() ? finish(i) : blocking.push_back(i);
+  if (blocking.empty()) co_return;
+  const auto finish_rest = [&] {
+    ForEachTabletInParallel(blocking.size(), [&](size_t i) { finish(blocking[i]); });
+    return OkStatus();
+  };
+  const Status ran = co_await RunBlocking(finish_rest);
+  if (ran.ok()) co_return;
+  for (const size_t i : blocking)
+    changes[i].local->status =
+        changes[i].outcome ? Unavailable("this write may or may not have taken effect: " + ran.message()) : ran;
 }
 
 Task<Result<wire::RowPage>> LoopRouter::ReadPage(const Table* table, Scan* scan, IsCancelled is_cancelled) {

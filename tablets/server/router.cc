@@ -20,6 +20,16 @@ Status TableNotFound(const std::string& name) { return NotFound("table " + Quote
 
 }  // namespace
 
+void ForEachTabletInParallel(size_t count, const std::function<void(size_t)>& write) {
+  std::atomic<size_t> next = 0;
+  const auto write_some = [&] {
+    for (size_t i = next++; i < count; i = next++) write(i);
+  };
+  std::vector<std::jthread> threads;
+  for (size_t i = 1; i < std::min(count, kParallelTablets); ++i) threads.emplace_back(write_some);
+  write_some();
+}
+
 void Scan::Ask(const KeyRange& tablet, wire::ReadRequest* read) const {
   *read->mutable_filter() = filter;
   read->set_reversed(reversed);
@@ -128,16 +138,8 @@ std::vector<wire::ChangeResult> Router::Change(const Table& table, std::vector<w
   }
 
   std::vector<wire::ChangeResult> results(changes.size());
-  std::atomic<size_t> next_group = 0;
-  const auto work = [&] {
-    for (size_t group = next_group++; group < groups.size(); group = next_group++) {
-      ChangeInOrder(table, groups[group], changes, results, is_cancelled);
-    }
-  };
-  std::vector<std::jthread> others;
-  for (size_t i = 1; i < std::min(groups.size(), kParallelTablets); ++i) others.emplace_back(work);
-  work();
-  others.clear();
+  ForEachTabletInParallel(groups.size(),
+                          [&](size_t group) { ChangeInOrder(table, groups[group], changes, results, is_cancelled); });
   return results;
 }
 

@@ -77,4 +77,7 @@ class Router {
   Peers& peers_;
 };
 
+// Runs the parts of a write on several threads, so that they share syncs of the log.
+void ForEachTabletInParallel(size_t count, const std::function<void(size_t)>& write);
+
 }  // namespace tusk::tablets

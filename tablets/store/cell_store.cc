@@ -166,6 +166,12 @@ Result<std::unique_ptr<CellStore>> CellStore::Open(StoreResources& resources, co
   rocksdb::DB* database = nullptr;
   TUSK_TRY(ToStatus(rocksdb::DB::Open(options, TabletFiles::kDatabase, &database)));
   store->database_.reset(database);
+  // Listeners are not told of a stall that exists from the start.
+  store->is_stalled_ = true;
+  uint64_t is_stopped = 0, delayed_rate = 0;
+  database->GetIntProperty(rocksdb::DB::Properties::kIsWriteStopped, &is_stopped);
+  database->GetIntProperty(rocksdb::DB::Properties::kActualDelayedWriteRate, &delayed_rate);
+  if (is_stopped == 0 && delayed_rate == 0) store->is_stalled_ = false;
   return store;
 }
 

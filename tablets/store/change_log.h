@@ -8,6 +8,7 @@
 
 #include <rocksdb/db.h>
 
+#include <atomic>
 #include <mutex>
 #include <optional>
 #include <set>
@@ -41,6 +42,8 @@ class ChangeLog {
   Result<bool> CanClose(int64_t time_us);
 
   Status Read(const wire::ChangePageRequest& request, wire::ChangePage* page);
+  // Until then, Begin may read table files.
+  bool is_loaded() const { return is_loaded_; }
 
  private:
   // Reads the latest times from the store, once. The caller holds the mutex.
@@ -49,7 +52,7 @@ class ChangeLog {
   rocksdb::DB& database_;
   const Clock& clock_;
   std::mutex mutex_;
-  bool is_loaded_ = false;
+  std::atomic<bool> is_loaded_ = false;
   int64_t last_given_us_ = 0, last_applied_us_ = 0, newest_record_us_ = 0;
   // The first time of each pending batch.
   std::set<int64_t> pending_;

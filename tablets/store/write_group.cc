@@ -4,6 +4,7 @@
 
 #include "common/base/try.h"
 #include "tablets/model/timestamps.h"
+#include "tablets/store/cache_only.h"
 #include "tablets/store/replay.h"
 
 namespace tusk::tablets {
@@ -62,6 +63,7 @@ Status WriteGroup::Add(const RowWrite& write) {
     effects_.emplace(tablet_.store_->database(), table_, tablet_.clock_.WallMillis() * 1000, last_server_time_us,
                      stream_.has_value());
   }
+  if (stream_ && !tablet_.changes_.is_loaded() && CacheOnly::IsActive()) return CacheOnly::Refusal();
   write.results->Clear();
   TUSK_TRY(effects_->AddAll(write.request, write.test, write.results));
   tablet_.CountRequest(changes[0].row_key());
