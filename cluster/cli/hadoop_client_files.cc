@@ -11,10 +11,12 @@
 #include "common/security/use_security.h"
 #include "common/text/ascii.h"
 #include "common/text/delimited.h"
+#include "coordination/protocol/settings.h"
 #include "dfs/client/file_system.h"
 #include "dfs/protocol/settings.h"
 #include "sqlgateway/values/protocol/metastore_settings.h"
 #include "sqlgateway/values/protocol/settings.h"
+#include "tablets/protocol/hbase_settings.h"
 
 namespace tusk::cluster {
 namespace {
@@ -69,7 +71,7 @@ NamedTexts FailoverProperties(const HadoopAddresses& cluster) {
 }
 
 // A client looks for the token whose service is the address that it connects to.
-std::string TokenFileFor(const HadoopAddresses& cluster, const net::Token& own, bool has_metastore) {
+std::string TokenFileFor(const HadoopAddresses& cluster, const net::Token& own, const config::Config& config) {
   const login::HadoopToken token = login::DeriveDelegationToken(own, own.identity.user, net::SecondsNow(), SecureRandom64());
   std::vector<login::HadoopToken> copies;
   const auto add = [&](std::string_view kind, const std::string& service) {
@@ -88,8 +90,23 @@ std::string TokenFileFor(const HadoopAddresses& cluster, const net::Token& own, 
     add(login::kHdfsTokenKind, "ha-hdfs:" + cluster.name);
     add(login::kWebHdfsTokenKind, "ha-swebhdfs:" + cluster.name);
   }
-  if (has_metastore) add(login::kMetastoreTokenKind, "");
+  if (config.Get(sql::kMetastorePort) != 0) add(login::kMetastoreTokenKind, "");
+  if (config.Get(tablets::kHbasePort) != 0) add(tablets::kHbaseTokenKind, tablets::kHbaseClusterId);
   return login::ToTokenFile(copies);
+}
+
+Status WriteHbaseSite(const config::Config& config, const HadoopClientFiles& files) {
+  TUSK_ASSIGN(const auto servers, rpc::ParseAddressList(config.Get(coordination::kCoordinationService), 2888));
+  TUSK_ASSIGN(const auto for_clients, rpc::ParseAddressList(config.Get(coordination::kClientAddress), 2181));
+  std::vector<std::string> addresses;
+  addresses.reserve(servers.size());
+  for (const net::Endpoint& server : servers) addresses.push_back(server.host + ":" + std::to_string(for_clients.front().port));
+  // A client uses tokens only with the word "kerberos".
+  return WriteSiteFile(files, "hbase-site.xml", {},
+                       {{"zookeeper.znode.parent", config.Get(tablets::kHbaseZnode)},
+                        {"hbase.zookeeper.quorum", text::Join(addresses, ",")},
+                        {"hbase.security.authentication", files.token ? "kerberos" : "simple"},
+                        {"hbase.rpc.protection", "privacy,integrity,authentication"}});
 }
 
 Status WriteHiveSite(const config::Config& config, const HadoopClientFiles& files) {
@@ -130,14 +147,13 @@ Status WriteHadoopClientFiles(const config::Config& config, const HadoopClientFi
   TUSK_ASSIGN(const std::string others, SiteProperty(files.site, "dfs.nameservices"));
   if (!cluster.name.empty())
     failover.emplace_back("dfs.nameservices", others.empty() ? cluster.name : cluster.name + "," + others);
-  const bool has_metastore = config.Get(sql::kMetastorePort) != 0;
-  if (has_metastore) TUSK_TRY(WriteHiveSite(config, files));
+  if (config.Get(sql::kMetastorePort) != 0) TUSK_TRY(WriteHiveSite(config, files));
+  if (config.Get(tablets::kHbasePort) != 0) TUSK_TRY(WriteHbaseSite(config, files));
   if (files.token) {
     // The client takes the first of these that the cluster offers.
     core.emplace_back("hadoop.rpc.protection", "privacy,integrity,authentication");
     hdfs.emplace_back("dfs.encrypt.data.transfer.cipher.suites", "AES/CTR/NoPadding");
-    TUSK_TRY(
-        security::WriteSecretFile(files.directory + "/" + kHadoopTokenFile, TokenFileFor(cluster, *files.token, has_metastore)));
+    TUSK_TRY(security::WriteSecretFile(files.directory + "/" + kHadoopTokenFile, TokenFileFor(cluster, *files.token, config)));
   }
   const std::string uri = "hdfs://" + (cluster.name.empty() ? cluster.namenodes.front().ToString() : cluster.name);
   TUSK_TRY(WriteSiteFile(files, "core-site.xml", {{"fs.defaultFS", uri}}, core));

@@ -28,6 +28,7 @@
 #include "tablets/bigtable/peer_service.h"
 #include "tablets/bigtable/snapshot_service.h"
 #include "tablets/bigtable/table_streams_service.h"
+#include "tablets/hbase/rpc/port.h"
 #include "tablets/hbase/thrift_server.h"
 #include "tablets/load/load_service.h"
 #include "tablets/model/limits.h"
@@ -112,6 +113,7 @@ class TabletDaemon {
         });
     TUSK_TRY(http_.Start(pages).WithContext("tablets.http_address"));
     TUSK_TRY(thrift_.Start(config));
+    TUSK_TRY(hbase_.Start(config, ports_));
     TUSK_TRY(server_->Start());
     has_started_ = true;
     return OkStatus();
@@ -166,6 +168,7 @@ class TabletDaemon {
   CallMetrics calls_{server_->metrics()};
   serve::GrpcMethods methods_;
   serve::GrpcOptions grpc_;
+  hbase::RpcPort hbase_{*server_, router_, calls_};
   hbase::ThriftServer thrift_{server_->router(), server_->admin()};
   http::HttpServer http_{{.name = "tablets"}};
   bool has_started_ = false;

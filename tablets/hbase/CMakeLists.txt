@@ -4,3 +4,4 @@ tusk_library(tablets_hbase_model
   DEPS tusk::common_java_linear_regex tusk::common_text tusk::tablets_model tusk::common_thrift)
 tusk_library(tablets_hbase SOURCES admin_calls.cc calls.cc read_calls.cc thrift_server.cc write_calls.cc
   DEPS tusk::tablets_hbase_model tusk::tablets_server)
+add_subdirectory(rpc)

@@ -6,6 +6,7 @@
 
 #include "common/base/try.h"
 #include "common/base/utf8.h"
+#include "common/java/linear_regex.h"
 #include "common/text/encoding.h"
 #include "tablets/model/key_range.h"
 
@@ -25,6 +26,27 @@ Result<java::LinearRegex> CompilePattern(std::string_view operand, bool is_subst
 
 }  // namespace
 
+Comparison::Order Comparison::BinaryOrder(std::string operand, bool is_prefix) {
+  return [operand = std::move(operand), is_prefix](std::string_view bytes) {
+    return (is_prefix ? bytes.substr(0, operand.size()) : bytes).compare(operand);
+  };
+}
+
+Result<Comparison::Order> Comparison::PatternOrder(std::string_view operand, bool is_substring) {
+  TUSK_ASSIGN(const java::LinearRegex pattern, CompilePattern(operand, is_substring));
+  return Order([pattern, shown = QuoteKey(operand)](std::string_view bytes) -> Result<int> {
+    const Result<bool> is_found = IsUtf8(bytes) ? pattern.Matches(bytes) : pattern.Matches(text::ReplaceInvalidUtf8(bytes));
+    if (is_found.ok()) return *is_found ? 0 : -1;
+    return is_found.status().WithContext("cannot use the regular expression " + shown + " for " + QuoteKey(bytes));
+  });
+}
+
+Comparison::Comparison(std::string_view operation, Order order)
+    : if_less_(operation.starts_with('<') || operation == "!="),
+      if_equal_(operation.ends_with('=') && operation != "!="),
+      if_greater_(operation.starts_with('>') || operation == "!="),
+      order_(std::move(order)) {}
+
 Result<Comparison> Comparison::Parse(std::string_view operation, std::string_view comparator) {
   constexpr std::array<std::string_view, 6> kOperations = {"<", "<=", "=", "!=", ">=", ">"};
   if (std::ranges::find(kOperations, operation) == kOperations.end()) {
@@ -37,26 +59,15 @@ Result<Comparison> Comparison::Parse(std::string_view operation, std::string_vie
     return InvalidArgument("the comparator " + QuoteKey(comparator) +
                            " is not supported; begin it with binary:, binaryprefix:, regexstring: or substring:");
   }
-  Comparison comparison;
-  comparison.if_less_ = operation[0] == '<' || operation[0] == '!';
-  comparison.if_greater_ = operation[0] == '>' || operation[0] == '!';
-  comparison.if_equal_ = operation.back() == '=' && operation[0] != '!';
-  comparison.is_prefix_ = kind == "binaryprefix";
-  comparison.operand_ = comparator.substr(colon + 1);
-  if (!is_pattern) return comparison;
-  if (comparison.if_less_ != comparison.if_greater_)
-    return InvalidArgument(std::string(kind) + " can be used only with = and !=");
-  TUSK_ASSIGN(comparison.pattern_, CompilePattern(comparison.operand_, kind == "substring"));
-  return comparison;
+  const std::string operand(comparator.substr(colon + 1));
+  if (!is_pattern) return Comparison(operation, BinaryOrder(operand, kind == "binaryprefix"));
+  if (operation != "=" && operation != "!=") return InvalidArgument(std::string(kind) + " can be used only with = and !=");
+  TUSK_ASSIGN(Order order, PatternOrder(operand, kind == "substring"));
+  return Comparison(operation, std::move(order));
 }
 
 Result<bool> Comparison::Holds(std::string_view bytes) const {
-  if (pattern_) {
-    const Result<bool> is_found = IsUtf8(bytes) ? pattern_->Matches(bytes) : pattern_->Matches(text::ReplaceInvalidUtf8(bytes));
-    if (is_found.ok()) return *is_found == if_equal_;
-    return is_found.status().WithContext("cannot use the regular expression " + QuoteKey(operand_) + " for " + QuoteKey(bytes));
-  }
-  const int order = (is_prefix_ ? bytes.substr(0, operand_.size()) : bytes).compare(operand_);
+  TUSK_ASSIGN(const int order, order_(bytes));
   return order < 0 ? if_less_ : order == 0 ? if_equal_ : if_greater_;
 }
 

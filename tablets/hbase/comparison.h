@@ -3,27 +3,33 @@
 // Thread: values.
 #pragma once
 
-#include <optional>
+#include <functional>
 #include <string>
 #include <string_view>
 
 #include "common/base/result.h"
-#include "common/java/linear_regex.h"
 
 namespace tusk::tablets::hbase {
 
 class Comparison {
  public:
+  // Returns the sign of the bytes minus the comparator's operand.
+  using Order = std::function<Result<int>(std::string_view bytes)>;
+  static Order BinaryOrder(std::string operand, bool is_prefix);
+  // Bytes count as equal if the pattern is found in them, and else as less.
+  static Result<Order> PatternOrder(std::string_view operand, bool is_substring);
+
+  Comparison() = default;
+  // An empty operation never holds.
+  Comparison(std::string_view operation, Order order);
   static Result<Comparison> Parse(std::string_view operation, std::string_view comparator);
 
   // Fails if RE2 cannot judge these bytes as Java does.
   Result<bool> Holds(std::string_view bytes) const;
 
  private:
-  bool if_less_ = false, if_equal_ = false, if_greater_ = false, is_prefix_ = false;
-  std::string operand_;
-  // Bytes count as equal if this is found in them.
-  std::optional<java::LinearRegex> pattern_;
+  bool if_less_ = false, if_equal_ = false, if_greater_ = false;
+  Order order_;
 };
 
 }  // namespace tusk::tablets::hbase

@@ -10,8 +10,6 @@
 namespace tusk::tablets::hbase {
 namespace {
 
-constexpr int64_t kForever = INT32_MAX;
-
 // Clients send NONE for an option that their user has not given.
 std::string StorageOptionOf(const ThriftValue& option, const char* fallback) {
   const std::string given = text::ToUpper(option.bytes);
@@ -32,13 +30,8 @@ Result<admin::ColumnFamily> ToFamily(const ThriftValue& descriptor) {
   }
   admin::ColumnFamily family;
   family.set_compression(compression);
-  admin::GcRule* versions = family.mutable_gc_rule();
-  if (const int64_t seconds = descriptor["timeToLive"].number; seconds > 0 && seconds != kForever) {
-    admin::GcRule::Rules& either = *family.mutable_gc_rule()->mutable_union_();
-    versions = either.add_rules();
-    either.add_rules()->mutable_max_age()->set_seconds(seconds);
-  }
-  versions->set_max_num_versions(static_cast<int32_t>(descriptor["maxVersions"].NumberOr(kDefaultVersions)));
+  *family.mutable_gc_rule() =
+      Retention{descriptor["maxVersions"].NumberOr(kDefaultVersions), descriptor["timeToLive"].number}.ToRule();
   return family;
 }
 
@@ -50,7 +43,7 @@ void FindLimits(const admin::GcRule& rule, int64_t* versions, int64_t* seconds) 
 }
 
 ThriftValue DescribeFamily(const Table& table, const std::string& name, const admin::GcRule& rule) {
-  int64_t versions = kForever, seconds = kForever;
+  int64_t versions = Retention::kForever, seconds = Retention::kForever;
   FindLimits(rule, &versions, &seconds);
   ThriftValue descriptor = ThriftValue::Struct();
   descriptor.Set(1, ThriftValue::Binary(name));
@@ -64,6 +57,29 @@ ThriftValue DescribeFamily(const Table& table, const std::string& name, const ad
 }
 
 }  // namespace
+
+Retention Retention::Of(const admin::GcRule& rule) {
+  Retention retention;
+  FindLimits(rule, &retention.versions, &retention.seconds);
+  for (const admin::GcRule& part : rule.union_().rules()) {
+    const auto& both = part.intersection().rules();
+    if (retention.seconds != kForever || both.size() != 2 || !both[0].has_max_age() || !both[1].has_max_num_versions()) continue;
+    retention.seconds = both[0].max_age().seconds();
+    retention.min_versions = both[1].max_num_versions();
+  }
+  return retention;
+}
+
+admin::GcRule Retention::ToRule() const {
+  admin::GcRule rule;
+  const bool expires = seconds > 0 && seconds != kForever;
+  (expires ? rule.mutable_union_()->add_rules() : &rule)->set_max_num_versions(static_cast<int32_t>(versions));
+  if (!expires) return rule;
+  admin::GcRule* const old = rule.mutable_union_()->add_rules();
+  (min_versions > 0 ? old->mutable_intersection()->add_rules() : old)->mutable_max_age()->set_seconds(seconds);
+  if (min_versions > 0) old->mutable_intersection()->add_rules()->set_max_num_versions(static_cast<int32_t>(min_versions));
+  return rule;
+}
 
 Result<admin::Table> ToTableDefinition(const ThriftValue& descriptors) {
   if (descriptors.parts.empty()) return InvalidArgument("the table has no column family; give at least one");

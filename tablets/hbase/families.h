@@ -8,6 +8,17 @@
 
 namespace tusk::tablets::hbase {
 
+// What HBase can say of a garbage collection rule.
+struct Retention {
+  static constexpr int64_t kForever = INT32_MAX;
+  // Other intersections than that of ToRule are left out.
+  static Retention Of(const admin::GcRule& rule);
+  admin::GcRule ToRule() const;
+  bool operator==(const Retention&) const = default;
+
+  int64_t versions = kForever, seconds = kForever, min_versions = 0;
+};
+
 // Takes a list of descriptors.
 Result<admin::Table> ToTableDefinition(const ThriftValue& descriptors);
 // Returns a map from `family:` to its descriptor.

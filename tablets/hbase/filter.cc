@@ -153,7 +153,7 @@ std::unique_ptr<Filter> AnyOf(Filters filters) { return std::make_unique<OrFilte
 std::unique_ptr<Filter> SkipRowUnless(std::unique_ptr<Filter> filter) { return std::make_unique<SkipFilter>(std::move(filter)); }
 std::unique_ptr<Filter> ScanWhile(std::unique_ptr<Filter> filter) { return std::make_unique<WhileFilter>(std::move(filter)); }
 
-void ApplyFilter(Filter& filter, RowView* row, MadeValues* made) {
+void ApplyFilter(Filter& filter, RowView* row, MadeValues* made, size_t versions) {
   filter.BeginRow();
   if (filter.IsDone()) return row->cells.clear();
   // HBase also shows the filter the cells of a row whose key is rejected, and one of them can end a WHILE.
@@ -168,7 +168,7 @@ void ApplyFilter(Filter& filter, RowView* row, MadeValues* made) {
     verdict = filter.Judge(cell);
     if (!verdict.includes) continue;
     // HBase counts versions after the filter, which therefore sees one more than is returned.
-    if (!kept.empty() && kept.back().SameColumn(cell)) {
+    if (kept.size() >= versions && kept[kept.size() - versions].SameColumn(cell)) {
       verdict.skip = Skip::kColumn;
     } else {
       filter.Transform(&kept.emplace_back(cell), made);

@@ -60,7 +60,7 @@ std::unique_ptr<Filter> AnyOf(Filters filters);
 std::unique_ptr<Filter> SkipRowUnless(std::unique_ptr<Filter> filter);
 std::unique_ptr<Filter> ScanWhile(std::unique_ptr<Filter> filter);
 
-// Leaves the newest version that passes of each column.
-void ApplyFilter(Filter& filter, RowView* row, MadeValues* made);
+// Leaves the newest versions that pass of each column.
+void ApplyFilter(Filter& filter, RowView* row, MadeValues* made, size_t versions = 1);
 
 }  // namespace tusk::tablets::hbase

@@ -22,6 +22,12 @@ inline Status CheckNotNegative(int64_t timestamp_ms) {
   return InvalidArgument("the timestamp " + std::to_string(timestamp_ms) + " is negative; use 0 or more");
 }
 
+inline Status CheckPutTimestamp(int64_t timestamp_ms) {
+  if (timestamp_ms <= kMaxMillis || timestamp_ms == kLatestMillis) return CheckNotNegative(timestamp_ms);
+  return InvalidArgument("the timestamp " + std::to_string(timestamp_ms) + " is too large; use milliseconds up to " +
+                         std::to_string(kMaxMillis));
+}
+
 // Returns the end of a Bigtable range that ends with this millisecond. 0 is no bound.
 inline int64_t EndAfter(int64_t last_ms) { return last_ms >= kMaxMillis ? 0 : (last_ms + 1) * 1000; }
 

@@ -53,6 +53,7 @@ class ArgumentReader {
     return is("true");
   }
   FilterComparison Compare() {
+    if (has_more() && arguments_[next_].comparison) return {*arguments_[next_++].comparison, failure_};
     const std::string operation = Take(false, "an operator such as =");
     Result<Comparison> comparison = Comparison::Parse(operation, Text());
     if (status_.ok()) status_ = comparison.status();

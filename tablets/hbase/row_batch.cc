@@ -13,10 +13,7 @@ bool RowBatch::is_bounded() const { return EndAfter(timestamp_ms_) != 0; }
 Status RowBatch::Put(std::string_view column, const std::string& value) {
   TUSK_ASSIGN(const ColumnName name, ColumnName::Parse(column, table_));
   if (!name.qualifier) return InvalidArgument("cannot put a value into the family " + name.family + "; write family:qualifier");
-  if (timestamp_ms_ > kMaxMillis && timestamp_ms_ != kLatestMillis) {
-    return InvalidArgument("the timestamp " + std::to_string(timestamp_ms_) + " is too large; use milliseconds up to " +
-                           std::to_string(kMaxMillis));
-  }
+  TUSK_TRY(CheckPutTimestamp(timestamp_ms_));
   bt::Mutation::SetCell& cell = *rows_.back().mutations.emplace_back().mutable_set_cell();
   cell.set_family_name(name.family);
   cell.set_column_qualifier(*name.qualifier);

@@ -64,6 +64,8 @@ bt::RowFilter Selection::ToFilter() const {
       ColumnName{family, qualifier}.CopyTo(ranges.add_filters()->mutable_column_range_filter());
     }
   }
+  // An interleave copies and sorts the cells.
+  if (ranges.filters_size() == 1) *chain.mutable_filters()->rbegin() = bt::RowFilter(ranges.filters(0));
   return filter;
 }
 

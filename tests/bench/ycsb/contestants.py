@@ -12,16 +12,14 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
-from typing import IO
 
+import apache_hbase
 import maven
-from apache_hadoop import free_address, write_configuration, write_site
 from local_cluster import BIN, LocalCluster, set_flags
 from waiting import wait_until
 
 TABLETS = 12
 CACHE_MIB = 768
-HBASE_VERSION = "2.6.4-hadoop3"
 NOT_COUNTED = ("compiler", "client", "others")
 
 
@@ -94,8 +92,8 @@ class Contestant:
 
 
 @contextmanager
-def running(command: Sequence[object], log: IO[str] | None = None) -> Iterator[subprocess.Popen[str]]:
-    with subprocess.Popen(list(map(str, command)), stdin=subprocess.PIPE, stdout=log or subprocess.PIPE, stderr=log, text=True) as process:
+def running(command: Sequence[object]) -> Iterator[subprocess.Popen[str]]:
+    with subprocess.Popen(list(map(str, command)), stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as process:
         try:
             yield process
         finally:
@@ -110,7 +108,7 @@ def open_tablets(cluster: LocalCluster, node: int) -> int:
 @contextmanager
 def tusk_cluster(subnet: str, servers: int) -> Iterator[tuple[LocalCluster, dict[int, str]]]:
     """Three DataNodes and so many tablet servers, with the role of each process."""
-    with LocalCluster("--tablets", *set_flags({"tablets.block_cache": str((CACHE_MIB << 20) // servers)}), subnet=subnet) as cluster:
+    with LocalCluster(*apache_hbase.PORT_FLAGS, *set_flags({"tablets.block_cache": str((CACHE_MIB << 20) // servers)}), subnet=subnet) as cluster:
         processes = cluster.processes()
         for node in range(servers + 1, 4):
             cluster.kill(f"node{node}/tabletserver")
@@ -132,31 +130,23 @@ def rocksdb() -> Iterator[Contestant]:
         yield Contestant(client, {client.pid: "rocksdb"})
 
 
-def hbase_class_path() -> str:
-    libraries = maven.libraries("hbase-ycsb", f"org.apache.hbase:hbase-server:{HBASE_VERSION}", "site.ycsb:core:0.17.0")
-    return maven.compiled(libraries, Path(__file__).with_name("HBaseLoad.java"))
+def java_load(configuration: Path) -> list[object]:
+    libraries = f"{apache_hbase.libraries()}:{maven.libraries('ycsb', 'site.ycsb:core:0.17.0:')}"
+    class_path = maven.compiled(libraries, Path(__file__).with_name("HBaseLoad.java"))
+    return [*maven.java(f"{configuration}:{class_path}", *apache_hbase.JVM_OPTIONS, "-XX:+UseParallelGC", "-XX:TieredStopAtLevel=1", "-Xmx512m",
+                        "HBaseLoad", quick_start=False), TABLETS]
+
+
+@contextmanager
+def tusk_with_java_client(subnet: str, servers: int) -> Iterator[Contestant]:
+    with tusk_cluster(subnet, servers) as (cluster, roles), running(java_load(apache_hbase.configuration_for(cluster))) as client:
+        yield Contestant(client, roles)
 
 
 @contextmanager
 def hbase() -> Iterator[Contestant]:
-    """A master, a region server and ZooKeeper in one process, on local files. Its log is never synced."""
-    with tempfile.TemporaryDirectory(prefix="tusk-bench-") as directory:
-        configuration, log = write_configuration(Path(directory, "conf"), {}, "INFO"), Path(directory, "hbase.log")
-        write_site(configuration / "hbase-site.xml", {
-            "hbase.rootdir": f"file://{directory}/data", "hbase.tmp.dir": f"{directory}/tmp", "hbase.unsafe.stream.capability.enforce": "false",
-            "hbase.zookeeper.quorum": "127.0.0.1", "hbase.zookeeper.property.clientPort": free_address().split(":")[1],
-            "hbase.master.hostname": "localhost", "hbase.unsafe.regionserver.hostname": "localhost", "hbase.master.ipc.address": "127.0.0.1",
-            "hbase.regionserver.ipc.address": "127.0.0.1", "hbase.master.info.port": -1, "hbase.regionserver.info.port": -1,
-            "zookeeper.session.timeout.localHBaseCluster": 40_000})
-        opened = [f"--add-opens=java.base/jdk.internal.{package}=ALL-UNNAMED" for package in ("misc", "ref")]
-        java = maven.java(f"{configuration}:{hbase_class_path()}", *opened, "-XX:+UseParallelGC", "-XX:-UseDynamicNumberOfCompilerThreads",
-                          "-Dorg.apache.hbase.thirdparty.io.netty.tryReflectionSetAccessible=true", quick_start=False)
-        # The block cache gets 40 % of the heap.
-        heap = [f"-Xm{bound}{CACHE_MIB * 5 // 2}m" for bound in "sx"]
-        with log.open("w") as output, running([*java, *heap, "org.apache.hadoop.hbase.master.HMaster", "start"], output) as server:
-            wait_until(lambda: server.poll() is not None or "Master has completed initialization" in log.read_text(), "HBase's master")
-            if server.poll() is not None:
-                raise RuntimeError(f"HBase did not start:\n{log.read_text()[-3000:]}")
-            write_configuration(configuration, {}, "ERROR")
-            with running([*java, "-XX:TieredStopAtLevel=1", "-Xmx512m", "HBaseLoad", TABLETS]) as client:
-                yield Contestant(client, {server.pid: "hbase"})
+    """Its log is never synced, and its block cache gets 40 % of the heap."""
+    heap = [f"-Xm{bound}{CACHE_MIB * 5 // 2}m" for bound in "sx"]
+    with (apache_hbase.real_hbase("-XX:+UseParallelGC", "-XX:-UseDynamicNumberOfCompilerThreads", *heap) as (configuration, pid),
+          running(java_load(configuration)) as client):
+        yield Contestant(client, {pid: "hbase"})

@@ -3,6 +3,7 @@ import subprocess
 from contextlib import contextmanager
 from pathlib import Path
 
+import apache_hbase
 import maven
 from apache_hadoop import client_libraries, free_address, write_site
 from apache_spark import delta_libraries, spark_tools
@@ -60,7 +61,7 @@ def hbase_server(target, class_path):
 
 
 def check_hbase(target):
-    hbase = maven.libraries("hbase", "org.apache.hbase:hbase-server:2.6.4-hadoop3", "org.slf4j:slf4j-reload4j:1.7.36")
+    hbase = apache_hbase.libraries()
     configuration = target.configuration(log_level="INFO")
     class_path = f"{configuration}:{maven.compiled(hbase, JAVA / 'HBaseRows.java')}"
     settings = {"hbase.rootdir": f"{target.url}/hbase", "hbase.tmp.dir": target.scratch / "hbase", "hbase.wal.hsync": "true",

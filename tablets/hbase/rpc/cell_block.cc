@@ -1,0 +1,91 @@
+#include "tablets/hbase/rpc/cell_block.h"
+
+#include <algorithm>
+
+#include "common/base/try.h"
+#include "tablets/hbase/milliseconds.h"
+#include "tablets/hbase/rpc/exceptions.h"
+
+namespace tusk::tablets::hbase {
+namespace {
+
+// The lengths of the row and of the family, the timestamp, and the type.
+constexpr size_t kFixedKeyBytes = 2 + 1 + 8 + 1;
+
+Result<KeyValue> TakeKeyValue(std::string_view* block) {
+  bool is_complete = true;
+  const auto take = [&](uint64_t bytes) {
+    is_complete = is_complete && bytes <= block->size();
+    const std::string_view taken = block->substr(0, bytes);
+    block->remove_prefix(taken.size());
+    return taken;
+  };
+  const auto take_number = [&](size_t bytes) {
+    uint64_t number = 0;
+    for (const char byte : take(bytes)) number = number << 8 | static_cast<uint8_t>(byte);
+    return number;
+  };
+  const uint64_t all_bytes = take_number(4), key_bytes = take_number(4), value_bytes = take_number(4);
+  KeyValue cell;
+  cell.row = take(take_number(2));
+  cell.family = take(take_number(1));
+  cell.qualifier = take(key_bytes - kFixedKeyBytes - cell.row.size() - cell.family.size());
+  cell.timestamp_ms = static_cast<int64_t>(take_number(8));
+  cell.type = static_cast<KeyValue::Type>(take_number(1));
+  cell.value = take(value_bytes);
+  if (!is_complete || all_bytes != 8 + key_bytes + value_bytes) return InvalidArgument("the request's cell block is damaged");
+  return cell;
+}
+
+}  // namespace
+
+void AppendCells(const RowView& row, std::string* block) {
+  const auto key_bytes = [&](const Cell& cell) {
+    return kFixedKeyBytes + row.key.size() + cell.family.size() + cell.qualifier.size();
+  };
+  size_t bytes = 0;
+  for (const Cell& cell : row.cells) bytes += 12 + key_bytes(cell) + cell.value.size();
+  block->resize(block->size() + bytes);
+  char* out = block->data() + block->size() - bytes;
+  const auto put = [&](std::string_view text) { out = std::ranges::copy(text, out).out; };
+  const auto put_number = [&](uint64_t number, size_t width) {
+    char big_endian[8];
+    PutBigEndian(number, big_endian);
+    put({std::end(big_endian) - width, width});
+  };
+  for (const Cell& cell : row.cells) {
+    put_number(8 + key_bytes(cell) + cell.value.size(), 4);
+    put_number(key_bytes(cell), 4);
+    put_number(cell.value.size(), 4);
+    put_number(row.key.size(), 2);
+    put(row.key);
+    put_number(cell.family.size(), 1);
+    put(cell.family);
+    put(cell.qualifier);
+    put_number(static_cast<uint64_t>(ToMillis(cell.timestamp)), 8);
+    put_number(KeyValue::kPut, 1);
+    put(cell.value);
+  }
+}
+
+Result<std::vector<KeyValue>> TakeCells(const pb::Mutation& mutation, std::string_view* block) {
+  constexpr KeyValue::Type kDeletions[] = {KeyValue::kDeleteVersion, KeyValue::kDeleteColumn, KeyValue::kDeleteFamily,
+                                           KeyValue::kDeleteFamilyVersion};
+  std::vector<KeyValue> cells;
+  for (int i = 0; i < mutation.cell_count(); ++i) {
+    TUSK_ASSIGN(cells.emplace_back(), TakeKeyValue(block));
+  }
+  for (const pb::FamilyValues& family : mutation.families()) {
+    for (const pb::QualifierValue& cell : family.values()) {
+      if (!cell.tags().empty() || cell.delete_type() >= std::size(kDeletions))
+        return NotSupported("a cell with tags, or of an unknown type,");
+      const bool deletes = cell.has_delete_type() || MutationType{mutation.type()} == MutationType::kDelete;
+      cells.push_back({mutation.row(), family.family(), cell.qualifier(), cell.value(),
+                       cell.has_timestamp() ? cell.timestamp() : mutation.timestamp(),
+                       deletes ? kDeletions[cell.delete_type()] : KeyValue::kPut});
+    }
+  }
+  return cells;
+}
+
+}  // namespace tusk::tablets::hbase

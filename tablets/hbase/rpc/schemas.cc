@@ -1,0 +1,202 @@
+#include "tablets/hbase/rpc/schemas.h"
+
+#include <algorithm>
+#include <charconv>
+#include <map>
+
+#include "common/base/try.h"
+#include "common/text/ascii.h"
+#include "tablets/hbase/families.h"
+#include "tablets/hbase/rpc/exceptions.h"
+#include "tablets/model/key_range.h"
+
+namespace tusk::tablets::hbase {
+namespace {
+
+using FamilyModification = admin::ModifyColumnFamiliesRequest::Modification;
+
+constexpr size_t kMaxHbaseNameBytes = 255, kMaxSchemaBytes = 128 << 10;
+
+// Any other value of these would change what HBase returns, keeps or protects.
+constexpr std::pair<std::string_view, std::string_view> kOnlyValues[] = {{"KEEP_DELETED_CELLS", "FALSE"},
+                                                                         {"NEW_VERSION_BEHAVIOR", "FALSE"},
+                                                                         {"REPLICATION_SCOPE", "0"},
+                                                                         {"DFS_REPLICATION", "0"},
+                                                                         {"ENCRYPTION", ""},
+                                                                         {"ENCRYPTION_KEY", ""},
+                                                                         {"STORAGE_POLICY", "HOT"},
+                                                                         {"ERASURE_CODING_POLICY", ""},
+                                                                         {"READONLY", "FALSE"},
+                                                                         {"REGION_REPLICATION", "1"},
+                                                                         {"SPLIT_ENABLED", "TRUE"},
+                                                                         {"SPLIT_POLICY", ""},
+                                                                         {"COMPACTION_ENABLED", "TRUE"},
+                                                                         {"IS_META", "FALSE"}};
+
+bool IsNameOf(const std::string& name, std::string_view punctuation) {
+  const auto is_allowed = [&](char c) {
+    return text::IsDigit(c) || text::ToLower(c) != text::ToUpper(c) || punctuation.find(c) != punctuation.npos;
+  };
+  return !name.empty() && name.size() <= kMaxHbaseNameBytes && std::ranges::all_of(name, is_allowed);
+}
+
+Status CheckSchemaAttributes(const Repeated<pb::Pair>& attributes) {
+  for (const pb::Pair& attribute : attributes) {
+    if (text::ToLower(attribute.name()).starts_with("coprocessor$"))
+      return NotSupported("the coprocessor " + QuoteKey(attribute.value()));
+    for (const auto& [name, only] : kOnlyValues) {
+      if (attribute.name() == name && !text::EqualsIgnoreCase(attribute.value(), only))
+        return NotSupported(attribute.name() + (only.empty() ? "" : " other than " + std::string(only)));
+    }
+  }
+  return OkStatus();
+}
+
+std::string AttributeOr(const pb::FamilySchema& family, std::string_view name, const std::string& fallback) {
+  for (const pb::Pair& attribute : family.attributes()) {
+    if (attribute.name() == name) return attribute.value();
+  }
+  return fallback;
+}
+
+// HBase compares descriptors by the attributes that they list, so a default is not added.
+void SetAttribute(pb::FamilySchema& family, const std::string& name, const std::string& value, const std::string& fallback) {
+  if (AttributeOr(family, name, fallback) == value) return;
+  auto& all = *family.mutable_attributes();
+  const auto found = std::find_if(all.begin(), all.end(), [&](const pb::Pair& attribute) { return attribute.name() == name; });
+  pb::Pair& attribute = found == all.end() ? *all.Add() : *found;
+  attribute.set_name(name);
+  attribute.set_value(value);
+}
+
+Result<int32_t> NumberAttribute(const pb::FamilySchema& family, const std::string& name, int32_t fallback, int32_t least) {
+  const std::string text = AttributeOr(family, name, std::to_string(fallback));
+  int32_t number = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+  if (error == std::errc() && end == text.data() + text.size() && number >= least) return number;
+  return InvalidArgument(name + " is " + QuoteKey(text) + "; give a number of at least " + std::to_string(least));
+}
+
+Result<admin::ColumnFamily> DefinitionOf(const pb::FamilySchema& schema) {
+  TUSK_TRY(CheckSchemaAttributes(schema.attributes()));
+  Retention retention;
+  TUSK_ASSIGN(retention.versions, NumberAttribute(schema, "VERSIONS", 1, 1));
+  TUSK_ASSIGN(retention.seconds, NumberAttribute(schema, "TTL", Retention::kForever, 1));
+  TUSK_ASSIGN(retention.min_versions, NumberAttribute(schema, "MIN_VERSIONS", 0, 0));
+  if (retention.min_versions > retention.versions) return InvalidArgument("MIN_VERSIONS is greater than VERSIONS");
+  const std::string codec = text::ToUpper(AttributeOr(schema, "COMPRESSION", "NONE"));
+  auto compression = admin::ColumnFamily::LZ4;
+  if (codec != "NONE" && !admin::ColumnFamily::Compression_Parse(codec, &compression))
+    return NotSupported("the compression " + QuoteKey(codec));
+  admin::ColumnFamily family;
+  family.set_compression(compression);
+  *family.mutable_gc_rule() = retention.ToRule();
+  return family;
+}
+
+// Another interface may have created or changed the family.
+pb::FamilySchema SchemaOfFamily(const std::string& name, const wire::FamilyRecord& family) {
+  pb::FamilySchema schema;
+  schema.ParseFromString(family.hbase_descriptor());
+  schema.set_name(name);
+  const Retention retention = Retention::Of(family.definition().gc_rule());
+  SetAttribute(schema, "VERSIONS", std::to_string(retention.versions), "1");
+  SetAttribute(schema, "TTL", std::to_string(retention.seconds), std::to_string(Retention::kForever));
+  if (retention.seconds != Retention::kForever) SetAttribute(schema, "MIN_VERSIONS", std::to_string(retention.min_versions), "0");
+  if (family.hbase_descriptor().empty())
+    SetAttribute(schema, "COMPRESSION", admin::ColumnFamily::Compression_Name(family.definition().compression()), "");
+  return schema;
+}
+
+Result<wire::TableRecord> WithFamily(wire::TableRecord table, const pb::FamilySchema& schema) {
+  const Result<admin::ColumnFamily> definition = DefinitionOf(schema);
+  TUSK_TRY(definition.status().WithContext("column family " + QuoteKey(schema.name())));
+  const auto old = table.families().find(schema.name());
+  // A rule that HBase cannot express stays, unless the client changes what it has seen of it.
+  if (old == table.families().end() ||
+      Retention::Of(old->second.definition().gc_rule()) != Retention::Of(definition->gc_rule())) {
+    Repeated<FamilyModification> changes;
+    changes.Add()->set_id(schema.name());
+    *(old == table.families().end() ? changes[0].mutable_create() : changes[0].mutable_update()) = *definition;
+    TUSK_ASSIGN(table, ModifyFamilies(std::move(table), changes));
+  }
+  wire::FamilyRecord& family = table.mutable_families()->at(schema.name());
+  family.mutable_definition()->set_compression(definition->compression());
+  family.set_hbase_descriptor(schema.SerializeAsString());
+  return table;
+}
+
+}  // namespace
+
+std::string NameOfTable(const pb::TableName& name) {
+  return name.space().empty() || name.space() == kDefaultNamespace ? name.qualifier() : name.space() + ":" + name.qualifier();
+}
+
+pb::TableName ToTableName(const std::string& name) {
+  const size_t colon = name.find(':');
+  pb::TableName parts;
+  parts.set_space(colon == name.npos ? kDefaultNamespace : name.substr(0, colon));
+  parts.set_qualifier(name.substr(colon + 1));
+  return parts;
+}
+
+Status CheckNamespaceName(const std::string& name) {
+  if (IsNameOf(name, "_")) return OkStatus();
+  return InvalidArgument(QuoteKey(name) +
+                         " cannot be the name of a namespace; use 1 to 255 ASCII letters, digits and underscores");
+}
+
+Status CheckTableName(const pb::TableName& name) {
+  // The client cannot even list a table whose name begins otherwise.
+  if (IsNameOf(name.qualifier(), "_-.") && name.qualifier()[0] != '-' && name.qualifier()[0] != '.' &&
+      name.qualifier() != "zookeeper")
+    return CheckNamespaceName(name.space());
+  return InvalidArgument(QuoteKey(name.qualifier()) +
+                         " cannot be the name of a table; use 1 to 255 ASCII letters, digits, underscores, hyphens and periods");
+}
+
+pb::TableSchema SchemaOf(const wire::TableRecord& table) {
+  pb::TableSchema schema;
+  schema.ParseFromString(table.hbase_descriptor());
+  *schema.mutable_table() = ToTableName(table.name());
+  for (const auto& [name, family] : table.families()) *schema.add_families() = SchemaOfFamily(name, family);
+  return schema;
+}
+
+Result<wire::TableRecord> WithSchema(wire::TableRecord table, const pb::TableSchema& schema) {
+  if (schema.families().empty()) return InvalidArgument("the table has no column family; give at least one");
+  if (schema.ByteSizeLong() > kMaxSchemaBytes) return InvalidArgument("the table's descriptor has more than 128 KiB");
+  TUSK_TRY(CheckSchemaAttributes(schema.attributes()));
+  Repeated<FamilyModification> drops;
+  for (const auto& family : table.families()) {
+    if (std::ranges::any_of(schema.families(), [&](const pb::FamilySchema& kept) { return kept.name() == family.first; }))
+      continue;
+    FamilyModification& drop = *drops.Add();
+    drop.set_id(family.first);
+    drop.set_drop(true);
+  }
+  if (!drops.empty()) {
+    TUSK_ASSIGN(table, ModifyFamilies(std::move(table), drops));
+  }
+  for (const pb::FamilySchema& family : schema.families()) {
+    TUSK_ASSIGN(table, WithFamily(std::move(table), family));
+  }
+  pb::TableSchema rest = schema;
+  rest.clear_families();
+  table.set_hbase_descriptor(rest.SerializeAsString());
+  return table;
+}
+
+Result<wire::TableRecord> Truncated(wire::TableRecord table) {
+  TUSK_TRY(CheckDeletable(table));
+  if (table.has_change_stream())
+    return FailedPrecondition("the change stream of table " + table.name() + " would miss a truncation; use DropRowRange");
+  for (auto& [name, family] : *table.mutable_families()) {
+    family.set_generation(table.next_generation());
+    table.set_next_generation(table.next_generation() + 1);
+  }
+  table.set_is_disabled(false);
+  return table;
+}
+
+}  // namespace tusk::tablets::hbase

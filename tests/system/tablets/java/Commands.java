@@ -1,0 +1,98 @@
+import java.io.*;
+import java.util.*;
+import java.util.concurrent.*;
+import org.apache.hadoop.conf.Configuration;
+import org.apache.hadoop.hbase.*;
+import org.apache.hadoop.hbase.client.*;
+import org.apache.hadoop.hbase.util.Bytes;
+
+/** Answers each line of its input, "COMMAND TABLE [NUMBER]", with one line: the result of HBase's client, or its exception. */
+public final class Commands {
+  private static final byte[] F = {'f'};
+  private static final ExecutorService POOL = Executors.newCachedThreadPool();
+  private static final List<Future<Long>> WORKERS = new ArrayList<>();
+  private static volatile boolean stops = false;
+
+  /** Only this thread increments its row, so each answer must be one more than the last. */
+  private static long count(Table table, int thread) throws Exception {
+    long expected = 0;
+    while (!stops) {
+      Increment increment = new Increment(new byte[] {(byte) (thread * 32)}).addColumn(F, F, 1);
+      Object[] results = new Object[1];
+      if (thread % 2 == 0) results[0] = table.increment(increment);
+      else table.batch(List.of(increment), results);
+      long found = Bytes.toLong(((Result) results[0]).value());
+      if (found != ++expected) throw new IOException("increment " + expected + " has returned " + found);
+    }
+    return expected;
+  }
+
+  private static long scan(Table table, int rows, boolean reversed) throws IOException {
+    int seen = 0;
+    for (Result row : table.getScanner(new Scan().setReversed(reversed).setCaching(20))) {
+      if (Bytes.toInt(row.getRow()) != (reversed ? rows - 1 - seen : seen)) throw new IOException("row " + seen + " is " + row);
+      ++seen;
+    }
+    if (seen != rows) throw new IOException("a scan has returned " + seen + " rows");
+    return seen;
+  }
+
+  private static Object run(Connection connection, String[] words) throws Exception {
+    TableName name = TableName.valueOf(words[1]);
+    Table table = connection.getTable(name);
+    Admin admin = connection.getAdmin();
+    int number = words.length > 2 ? Integer.parseInt(words[2]) : 0;
+    TableDescriptorBuilder schema = TableDescriptorBuilder.newBuilder(name).setColumnFamily(ColumnFamilyDescriptorBuilder.of(F));
+    switch (words[0]) {
+      case "create" -> admin.createTable(schema.build(), new byte[][] {{64}, {(byte) 160}});
+      case "coprocessor" -> admin.createTable(schema.setCoprocessor("com.example.Observer").build());
+      case "namespace" -> admin.createNamespace(NamespaceDescriptor.create(words[1]).build());
+      case "disable" -> admin.disableTable(name);
+      case "ttl" -> table.put(new Put(F).addColumn(F, F, F).setTTL(5));
+      case "raw" -> table.getScanner(new Scan().setRaw(true)).next();
+      case "list" -> { return Arrays.toString(admin.listTableNames()); }
+      case "regions" -> { return admin.getRegions(name).size(); }
+      case "scan" -> { return scan(table, number, false); }
+      case "fill" -> {
+        try (BufferedMutator rows = connection.getBufferedMutator(name)) {
+          for (int i = 0; i < number; ++i) {
+            byte[] value = new byte[1000];
+            ThreadLocalRandom.current().nextBytes(value);
+            rows.mutate(new Put(Bytes.toBytes(i)).addColumn(F, F, value));
+          }
+        }
+      }
+      case "keep-counting" -> WORKERS.add(POOL.submit(() -> count(table, number)));
+      case "keep-scanning" -> WORKERS.add(POOL.submit(() -> {
+        long scans = 0;
+        while (!stops) scan(table, number, ++scans % 2 == 0);
+        return scans;
+      }));
+      case "stop" -> {
+        stops = true;
+        long least = Long.MAX_VALUE;
+        for (Future<Long> worker : WORKERS) least = Math.min(least, worker.get());
+        return least;
+      }
+      default -> throw new IllegalArgumentException(words[0]);
+    }
+    return "done";
+  }
+
+  public static void main(String[] settings) throws IOException {
+    Configuration configuration = HBaseConfiguration.create();
+    for (String setting : settings) configuration.set(setting.split("=")[0], setting.split("=")[1]);
+    Connection connection = ConnectionFactory.createConnection(configuration);
+    BufferedReader commands = new BufferedReader(new InputStreamReader(System.in));
+    for (String line; (line = commands.readLine()) != null; ) {
+      try {
+        System.out.println(run(connection, line.split(" ")));
+      } catch (Exception failure) {
+        String causes = "";
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) causes = cause + " / " + causes;
+        System.out.println(causes.replace('\n', ' '));
+      }
+    }
+    System.exit(0);
+  }
+}
