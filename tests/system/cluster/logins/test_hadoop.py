@@ -170,7 +170,8 @@ class Expiry(HadoopTest):
             self.assertEqual(fetcher("fetch fresh ann"), "ok")
             self.assertEqual(writer("add fresh", "sync 700000"), "ok")
             time.sleep(4)
-        self.assertEqual(writer("close", "length /user/ann/long"), "5600000")
+        self.assertEqual(fetcher("fetch fresh ann"), "ok")
+        self.assertEqual(writer("add fresh", "close", "length /user/ann/long"), "5600000")
         self.assertRegex(writer("claim ann", "add oldest", "count /"), r"SecretManager\$InvalidToken.*expired")
         # A connection that stays in use ends too.
         self.assertEqual(fetcher("fetch last ann", "claim ann", "add last", "count /user/ann"), "1")
