@@ -371,6 +371,7 @@ Result<LocatedBlock> BlockWriter::AddBlock() {
         kAddBlock,
         [&](auto request) {
           request.setInode(inode_.value());
+          if (!options_.placement.empty()) request.getCaller().setHost(options_.placement);
           ToWire(previous_, request.initPrevious());
           auto exclude = request.initExclude(static_cast<unsigned>(excluded_.size()));
           unsigned i = 0;

@@ -32,6 +32,7 @@ class BlockWriter {
   struct Options {
     uint16_t replication = 3;  // of the file
     bool durable = true;       // a block has ended when it is on disk at every node; else: in memory
+    std::string placement{};   // as in CreateOptions
   };
   BlockWriter(std::shared_ptr<ClientContext> context, std::string path, InodeId inode, const Options& options);
   ~BlockWriter();

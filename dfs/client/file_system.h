@@ -87,6 +87,8 @@ struct CreateOptions {
   // Another path in the same directory, which Close gives the file, in one step, and which `overwrite` is about. Until then only
   // its writer has a use for the file: when that one is gone for good, it is deleted. Empty: it keeps its path.
   std::string becomes{};
+  uint8_t storage_policy = kNoStoragePolicy;  // the default stands for that of the directory
+  std::string placement{};                    // one of dfs/protocol/placement_hints.h; empty prefers this host
 };
 
 class OutputStream {

@@ -6,17 +6,19 @@
 
 namespace tusk::dfs {
 
-DfsOutputStream::DfsOutputStream(std::shared_ptr<ClientContext> context, const FileStatus& file, bool durable)
+DfsOutputStream::DfsOutputStream(std::shared_ptr<ClientContext> context, const FileStatus& file, bool durable,
+                                 std::string placement)
     : context_(std::move(context)),
       file_(file),
-      writer_(context_, file.path, file.inode, {.replication = file.replication, .durable = durable}),
+      writer_(context_, file.path, file.inode,
+              {.replication = file.replication, .durable = durable, .placement = std::move(placement)}),
       position_(file.length) {
   context_->Register(this);
 }
 
 std::unique_ptr<OutputStream> DfsOutputStream::Begin(std::shared_ptr<ClientContext> context, const FileStatus& file,
-                                                     LocatedBlock first, bool durable) {
-  auto stream = std::make_unique<DfsOutputStream>(std::move(context), file, durable);
+                                                     LocatedBlock first, bool durable, std::string placement) {
+  auto stream = std::make_unique<DfsOutputStream>(std::move(context), file, durable, std::move(placement));
   if (first.block.id != BlockId()) stream->writer_.BeginWith(std::move(first));
   return PacedWrites::Apply(std::move(stream));
 }

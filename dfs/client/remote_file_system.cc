@@ -190,7 +190,7 @@ Result<std::unique_ptr<OutputStream>> RemoteFileSystem::Create(const std::string
         request.setBlockSize(options.block_size != 0 ? options.block_size : defaults.block_size);
         request.setMode(options.mode ? options.mode->mode : 0666 & ~defaults.umask);
         request.setUnmasked(options.mode ? options.mode->unmasked : 0666);
-        request.setFirstBlock(options.bytes_follow);
+        request.setFirstBlock(options.bytes_follow && options.placement.empty() && options.storage_policy == kNoStoragePolicy);
         request.setBecomes(becomes);
       },
       [&](auto reply) {
@@ -205,7 +205,9 @@ Result<std::unique_ptr<OutputStream>> RemoteFileSystem::Create(const std::string
   created->file.path = normal;
   if (created->file.block_size == 0) return Internal("the NameNode created " + normal + " without a block size");
   const bool durable = options.durable.value_or(defaults.durable_close);
-  return DfsOutputStream::Begin(context_, created->file, std::move(created->first), durable);
+  auto stream = DfsOutputStream::Begin(context_, created->file, std::move(created->first), durable, options.placement);
+  if (options.storage_policy != kNoStoragePolicy) TUSK_TRY(SetStoragePolicy(normal, options.storage_policy));
+  return stream;
 }
 
 Result<std::unique_ptr<OutputStream>> RemoteFileSystem::Append(const std::string& path) {

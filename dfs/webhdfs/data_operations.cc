@@ -11,6 +11,7 @@
 #include "dfs/client/atomic_file.h"
 #include "dfs/protocol/new_name.h"
 #include "dfs/protocol/path.h"
+#include "dfs/protocol/placement_hints.h"
 #include "dfs/webhdfs/file_json.h"
 #include "dfs/webhdfs/operation.h"
 
@@ -22,6 +23,8 @@ constexpr size_t kPieceBytes = 1 << 20;
 struct CreateFlags {
   bool make = true;  // where there is no file
   bool overwrite = false;
+  bool syncs_blocks = false, is_lazy = false;
+  std::string placement{};
 };
 
 // The same request at this server, by the name that the client used, with data=true.
@@ -131,9 +134,10 @@ Status Open(Call& call) {
   return OkStatus();
 }
 
-// "createflag" counts beside "overwrite". Where replicas lie, and that each block is synced, is the same for all files here.
+// "createflag" counts beside "overwrite". NEW_BLOCK and SHOULD_REPLICATE hold for every new file.
 Result<CreateFlags> FlagsOfCreate(const Call& call) {
-  enum : uint32_t { kCreate = 1, kOverwrite = 2, kAppend = 4 };
+  enum : uint32_t { kCreate = 1, kOverwrite = 2, kAppend = 4, kSyncBlock = 8, kLazyPersist = 16 };
+  enum : uint32_t { kNoLocalWrite = 64, kIgnoreLocality = 256, kNoLocalRack = 512 };
   static constexpr std::array<std::string_view, 10> kFlags = {"CREATE",         "OVERWRITE",        "APPEND",
                                                               "SYNC_BLOCK",     "LAZY_PERSIST",     "NEW_BLOCK",
                                                               "NO_LOCAL_WRITE", "SHOULD_REPLICATE", "IGNORE_CLIENT_LOCALITY",
@@ -142,10 +146,18 @@ Result<CreateFlags> FlagsOfCreate(const Call& call) {
   TUSK_ASSIGN(const uint32_t flags, call.parameters.Words("createflag", kFlags));
   const std::string given = call.parameters.Text("createflag");
   if ((flags & kAppend) != 0) return InvalidParameter("createflag", given, "asks for an append; use op=APPEND with POST");
+  if ((flags & kNoLocalRack) != 0)
+    return InvalidParameter("createflag", given, "has NO_LOCAL_RACK, which is not supported; use NO_LOCAL_WRITE");
   if (flags != 0 && (flags & (kCreate | kOverwrite)) == 0) {
     return InvalidParameter("createflag", given, "says neither CREATE nor OVERWRITE");
   }
-  return CreateFlags{.make = flags == 0 || (flags & kCreate) != 0, .overwrite = overwrite || (flags & kOverwrite) != 0};
+  return CreateFlags{.make = flags == 0 || (flags & kCreate) != 0,
+                     .overwrite = overwrite || (flags & kOverwrite) != 0,
+                     .syncs_blocks = (flags & kSyncBlock) != 0,
+                     .is_lazy = (flags & kLazyPersist) != 0,
+                     .placement = (flags & kNoLocalWrite) != 0     ? kAvoidWritersHost
+                                  : (flags & kIgnoreLocality) != 0 ? kPreferNoHost
+                                                                   : ""};
 }
 
 // In HDFS the missing parents of a new file take the mode of the directory above them, and not one derived from the file's.
@@ -166,6 +178,9 @@ Status Create(Call& call) {
   TUSK_ASSIGN(const CreateFlags flags, FlagsOfCreate(call));
   AtomicWrite how;
   how.create.overwrite = flags.overwrite;
+  how.create.placement = flags.placement;
+  if (flags.syncs_blocks) how.create.durable = true;
+  if (flags.is_lazy) how.create.storage_policy = FindStoragePolicy("LAZY_PERSIST")->id;
   TUSK_ASSIGN(how.create.create_parents, call.parameters.Flag("createparent", true));
   TUSK_ASSIGN(how.create.block_size, call.parameters.Number("blocksize", 0));
   TUSK_ASSIGN(const uint64_t replication, call.parameters.Number("replication", 0, kMaxReplication));

@@ -199,6 +199,7 @@ TEST_F(WebHdfs, CreateObeysItsFlags) {
   EXPECT_EQ(create("/d/file?createflag=create,%20overwrite&createparent=false").status, 201);
   EXPECT_EQ(fs_->Get("/d/file"), "new");
   EXPECT_EQ(create("/d/other?createflag=CREATE,SYNC_BLOCK,LAZY_PERSIST").status, 201);
+  ExpectException(create("/d/none?createflag=CREATE,NO_LOCAL_RACK"), 400, "IllegalArgumentException", "use NO_LOCAL_WRITE");
   ExpectException(create("/d/none?createflag=OVERWRITE"), 404, "FileNotFoundException", "none");
   ExpectException(create("/d/file?createflag=CREATE,APPEND"), 400, "IllegalArgumentException", "op=APPEND");
   ExpectException(create("/d/none?createflag=LAZY_PERSIST"), 400, "IllegalArgumentException", "neither CREATE nor OVERWRITE");

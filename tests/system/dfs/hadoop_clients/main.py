@@ -32,6 +32,7 @@ TUSK_PARTS = {
     "hdfs-native-recovery": (native_clients.check_hdfs_native_recovery, ()),
     "failover": (masters.check_failover, ("--masters", "3")),
     "exactly-once": (masters.check_exactly_once, ("--masters", "3")),
+    "image-window": (masters.check_image_window, ()),
     "secured": (masters.check_refusal, ("--secure",)),
 }
 

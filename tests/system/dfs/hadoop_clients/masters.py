@@ -64,6 +64,16 @@ def check_exactly_once(target, kills=20):
     return f"{rounds} files were created, renamed and deleted exactly once across {kills} kills of the active NameNode"
 
 
+def check_image_window(target):
+    def saves(*words):
+        return "successful" in target.run(*target.java(server_libraries(), "org.apache.hadoop.hdfs.tools.DFSAdmin", *words)).stdout
+
+    expect("whether -saveNamespace saves", saves("-saveNamespace"), True)
+    expect("whether it saves after a recent image", saves("-saveNamespace", "-beforeShutdown"), False)
+    expect("whether it saves after an old one", saves("-Ddfs.namenode.checkpoint.period=0", "-saveNamespace", "-beforeShutdown"), True)
+    return "-saveNamespace -beforeShutdown skips only a recent image"
+
+
 def check_refusal(target):
     from hdfs_native import Client
 
