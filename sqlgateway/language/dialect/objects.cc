@@ -76,6 +76,14 @@ TranslatedStatement CommentStatement(const PgQuery__CommentStmt& statement, Tran
   return {"COMMENT", std::move(comment)};
 }
 
+TranslatedStatement LabelStatement(const PgQuery__SecLabelStmt& statement, TranslationContext* context) {
+  const ObjectKind kind = KindOfObject(statement.objtype);
+  if (std::string_view(statement.provider) != "tusk" || (kind != ObjectKind::kSchema && kind != ObjectKind::kView))
+    return Unsupported("SECURITY LABEL", context);
+  return {"SECURITY LABEL",
+          Comment{.kind = kind, .name = ObjectNameOf(statement.object).name, .text = statement.label, .is_label = true}};
+}
+
 TranslatedStatement GrantStatement(const PgQuery__GrantStmt& statement, TranslationContext* context) {
   Grant grant{.grant = statement.is_grant != 0, .kind = KindOfObject(statement.objtype)};
   if (grant.kind != ObjectKind::kTable && grant.kind != ObjectKind::kSequence && grant.kind != ObjectKind::kSchema) {

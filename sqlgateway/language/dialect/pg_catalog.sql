@@ -586,9 +586,8 @@ CREATE TABLE pgc.pg_replication_slots(slot_name VARCHAR, plugin VARCHAR, slot_ty
   active BOOLEAN, active_pid INTEGER, xmin UINTEGER, catalog_xmin UINTEGER, restart_lsn VARCHAR, confirmed_flush_lsn VARCHAR, wal_status VARCHAR,
   safe_wal_size BIGINT, two_phase BOOLEAN);
 CREATE TABLE pgc.pg_rules(schemaname VARCHAR, tablename VARCHAR, rulename VARCHAR, definition VARCHAR);
-CREATE TABLE pgc.pg_seclabel(objoid UINTEGER, classoid UINTEGER, objsubid INTEGER, provider VARCHAR, label VARCHAR);
-CREATE TABLE pgc.pg_seclabels(objoid UINTEGER, classoid UINTEGER, objsubid INTEGER, objtype VARCHAR, objnamespace UINTEGER, objname VARCHAR,
-  provider VARCHAR, label VARCHAR);
+CREATE VIEW pgc.pg_seclabel AS SELECT objoid, classoid, objsubid, provider, label FROM tusk_labels();
+CREATE VIEW pgc.pg_seclabels AS SELECT * FROM tusk_labels();
 CREATE TABLE pgc.pg_shdepend(dbid UINTEGER, classid UINTEGER, objid UINTEGER, objsubid INTEGER, refclassid UINTEGER, refobjid UINTEGER,
   deptype VARCHAR);
 CREATE TABLE pgc.pg_shdescription(objoid UINTEGER, classoid UINTEGER, description VARCHAR);

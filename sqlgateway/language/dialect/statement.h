@@ -200,6 +200,7 @@ struct Comment {
   Name name{};
   std::string column{};  // kColumn; the name of a kConstraint
   std::optional<std::string> text{};
+  bool is_label = false;  // SECURITY LABEL FOR tusk, which dumps have
 };
 struct Grant {
   bool grant = true;                      // false: REVOKE

@@ -122,6 +122,7 @@ TranslatedStatement TranslateStatement(const Node& node, TranslationContext* con
     case PG_QUERY__NODE__NODE_RENAME_STMT: return RenameStatement(*node.rename_stmt, context);
     case PG_QUERY__NODE__NODE_ALTER_OBJECT_SCHEMA_STMT: return SetSchemaStatement(*node.alter_object_schema_stmt, context);
     case PG_QUERY__NODE__NODE_ALTER_OWNER_STMT: return OwnerStatement(*node.alter_owner_stmt, context);
+    case PG_QUERY__NODE__NODE_SEC_LABEL_STMT: return LabelStatement(*node.sec_label_stmt, context);
     case PG_QUERY__NODE__NODE_COMMENT_STMT: return CommentStatement(*node.comment_stmt, context);
     case PG_QUERY__NODE__NODE_GRANT_STMT: return GrantStatement(*node.grant_stmt, context);
 

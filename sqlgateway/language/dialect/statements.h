@@ -49,6 +49,7 @@ TranslatedStatement OwnerStatement(const PgQuery__AlterOwnerStmt& statement, Tra
 TranslatedStatement CreateViewStatement(const PgQuery__ViewStmt& statement, TranslationContext* context);
 TranslatedStatement CreateSchemaStatement(const PgQuery__CreateSchemaStmt& statement, TranslationContext* context);
 TranslatedStatement DropStatement(const PgQuery__DropStmt& statement, TranslationContext* context);
+TranslatedStatement LabelStatement(const PgQuery__SecLabelStmt& statement, TranslationContext* context);
 TranslatedStatement CommentStatement(const PgQuery__CommentStmt& statement, TranslationContext* context);
 TranslatedStatement GrantStatement(const PgQuery__GrantStmt& statement, TranslationContext* context);
 // data_changes.cc

@@ -126,7 +126,6 @@ constexpr MissingStatement kMissingStatements[] = {
     {PG_QUERY__NODE__NODE_NOTIFY_STMT, "NOTIFY"},
     {PG_QUERY__NODE__NODE_REASSIGN_OWNED_STMT, "REASSIGN OWNED", "Alter each object."},
     {PG_QUERY__NODE__NODE_RULE_STMT, "CREATE RULE"},
-    {PG_QUERY__NODE__NODE_SEC_LABEL_STMT, "SECURITY LABEL"},
 };
 
 }  // namespace

@@ -11,6 +11,7 @@
 #include "common/base/try.h"
 #include "common/text/ascii.h"
 #include "sqlgateway/execution/warehouse/engine_calls.h"
+#include "sqlgateway/server/worker/hive/dumped_labels.h"
 #include "sqlgateway/server/worker/settings.h"
 #include "sqlgateway/server/worker/system/built_in_objects.h"
 #include "sqlgateway/server/worker/system/catalog_registry.h"
@@ -167,6 +168,7 @@ void AddCatalogTables(engine::Engine& engine, catalog::Catalog& catalog, warehou
   AddPartitionTables(registry);
   AddTypeTables(registry);
   AddDependencyTables(registry);
+  AddLabelTable(registry);
   AddContinuousViewTable(registry);
   AddModelList(registry);
   AddTableListings(registry);

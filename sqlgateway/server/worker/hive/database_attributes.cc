@@ -20,11 +20,6 @@ std::string DefaultDatabaseLocation(const hive::Settings& settings, const std::s
          (schema == catalog::kPublic ? "" : "/" + schema + ".db");
 }
 
-std::string DatabaseAttributesJson(const DatabaseAttributes& attributes) {
-  return boost::json::serialize(
-      boost::json::object{{"location", attributes.location}, {"properties", boost::json::value_from(attributes.properties)}});
-}
-
 // The directory gets its name last, so that nobody finds it with other permissions.
 Status CreateDatabaseDirectory(Work& work, const std::string& schema) {
   const std::string location = DefaultDatabaseLocation({}, schema), staged = location + ".new-" + work.id;
@@ -44,20 +39,34 @@ Status CreateDatabaseDirectory(Work& work, const std::string& schema) {
 
 }  // namespace
 
+std::string DatabaseAttributesJson(const DatabaseAttributes& attributes) {
+  return boost::json::serialize(
+      boost::json::object{{"location", attributes.location}, {"properties", boost::json::value_from(attributes.properties)}});
+}
+
+std::optional<DatabaseAttributes> ParseDatabaseAttributes(const std::string& json) {
+  try {
+    const boost::json::value value = boost::json::parse(json);
+    return DatabaseAttributes{std::string(value.at("location").as_string()),
+                              boost::json::value_to<hive::Properties>(value.at("properties"))};
+  } catch (const std::exception&) {
+    return std::nullopt;
+  }
+}
+
+Result<DatabaseAttributes> StoredDatabaseAttributes(catalog::Catalog& catalog, const std::string& schema) {
+  TUSK_ASSIGN(const std::vector<dfs::Xattr> stored, catalog.files().GetXattrs(catalog.FolderOf(schema), {}));
+  const auto found = std::ranges::find(stored, kDatabaseAttribute, &dfs::Xattr::name);
+  if (found == stored.end()) return DatabaseAttributes();
+  if (auto attributes = ParseDatabaseAttributes(found->value)) return std::move(*attributes);
+  return Corruption("cannot read the attribute " + found->name + " of " + catalog.FolderOf(schema) +
+                    "; remove it with tusk dfs -setfattr -x");
+}
+
 Result<DatabaseAttributes> ReadDatabaseAttributes(Work& work, const std::string& schema) {
   DatabaseAttributes attributes;
-  std::vector<dfs::Xattr> stored;
   if (!work.transaction.HasSchema(schema).has_value()) {
-    TUSK_ASSIGN(stored, work.catalog.files().GetXattrs(work.catalog.FolderOf(schema), {}));
-  }
-  if (const auto found = std::ranges::find(stored, kDatabaseAttribute, &dfs::Xattr::name); found != stored.end()) {
-    try {
-      const boost::json::value json = boost::json::parse(found->value);
-      attributes = {std::string(json.at("location").as_string()), boost::json::value_to<hive::Properties>(json.at("properties"))};
-    } catch (const std::exception&) {
-      return Corruption("cannot read the attribute " + found->name + " of " + work.catalog.FolderOf(schema) +
-                        "; remove it with tusk dfs -setfattr -x");
-    }
+    TUSK_ASSIGN(attributes, StoredDatabaseAttributes(work.catalog, schema));
   }
   if (attributes.location.empty()) attributes.location = DefaultDatabaseLocation(HiveSettingsOf(work.state), schema);
   return attributes;

@@ -4,6 +4,7 @@
 // Errors, thread: as in work.h.
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "sqlgateway/server/worker/hive/hive_table.h"
@@ -16,6 +17,10 @@ struct DatabaseAttributes {
   hive::Properties properties{};
 };
 
+std::string DatabaseAttributesJson(const DatabaseAttributes& attributes);
+std::optional<DatabaseAttributes> ParseDatabaseAttributes(const std::string& json);
+
+Result<DatabaseAttributes> StoredDatabaseAttributes(catalog::Catalog& catalog, const std::string& schema);
 // The result always has a location.
 Result<DatabaseAttributes> ReadDatabaseAttributes(Work& work, const std::string& schema);
 // Checks the location and the size. The property `comment` is the schema's own comment.

@@ -3,6 +3,7 @@
 #include "common/base/try.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
 #include "sqlgateway/server/worker/authorize.h"
+#include "sqlgateway/server/worker/hive/dumped_labels.h"
 #include "sqlgateway/server/worker/operations/constraints.h"
 #include "sqlgateway/server/worker/operations/drop.h"
 #include "sqlgateway/server/worker/operations/operations.h"
@@ -24,6 +25,7 @@ Status CommentOnDefinition(Work& work, const catalog::Relation& relation, const 
 
 Result<Outcome> Run(Work& work, const dialect::Comment& comment) {
   using dialect::ObjectKind;
+  if (comment.is_label) return RestoreLabel(work, comment);
   const std::string text = comment.text.value_or("");
   if (comment.kind == ObjectKind::kSchema) {
     TUSK_TRY(RequireSchemaOwner(work, comment.name.name));

@@ -187,6 +187,23 @@ class Calls(MetastoreCase):
         self.assertEqual(self.hive("SELECT m['k'][1], s.b FROM t"), [("y", "b")])
         self.assertRaises(psycopg.errors.InsufficientPrivilege, self.session(user="bob"), "TABLE t")
 
+    def test_a_dump_keeps_a_database_and_the_views_of_engines(self):
+        client, db = self.client, self.db
+        client.alter_database(db, ttypes.Database(db, "a comment", self.directory, {"team": "ä'"}))
+        self.sql("CREATE TABLE t AS SELECT 1 AS id; REVOKE ALL ON t FROM PUBLIC")
+        self.hive(f"""REGISTER VIEW v (id int) AS 'SELECT id FROM {db}.t';
+            REGISTER VIEW w (id tinyint, m map<string,int>, s struct<a:int>) PROPERTIES ('presto_view' = 'true') AS 'text'""")
+        before = client.get_database(db), client.get_table(db, "v"), client.get_table(db, "w")
+        dump = self.cluster.expect("pg_dump", "--schema", db, self.sql.text).stdout
+        self.sql(f"DROP SCHEMA {db} CASCADE")
+        self.cluster.expect("psql", "-v", "ON_ERROR_STOP=1", self.sql.text, stdin=dump)
+        self.assertEqual((client.get_database(db), client.get_table(db, "v"), client.get_table(db, "w")), before)
+        self.assertEqual(self.sql("TABLE v"), [(1,)])
+        self.assertRaisesRegex(psycopg.NotSupportedError, "dialect of Trino", self.sql, "TABLE w")
+        for statement in "TABLE v", "SECURITY LABEL FOR tusk ON VIEW v IS '{}'", f"SECURITY LABEL FOR tusk ON SCHEMA {db} IS '{{}}'":
+            self.assertRaises(psycopg.errors.InsufficientPrivilege, self.session(user="bob"), statement)
+        self.assertRaisesRegex(psycopg.DataError, "does not fit", self.sql, "SECURITY LABEL FOR tusk ON VIEW v IS '{}'")
+
     def dump_and_restore(self):
         before = self.client.get_table(self.db, "t")
         dump = self.cluster.expect("pg_dump", "--table", f"{self.db}.t", self.sql.text).stdout
