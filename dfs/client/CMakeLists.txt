@@ -8,6 +8,7 @@ tusk_library(dfs_client
     block_reader.cc
     block_repair.cc
     block_writer.cc
+    change_watch.cc
     client_context.cc
     data_connections.cc
     hedge_policy.cc
@@ -22,6 +23,7 @@ tusk_library(dfs_client
     pipeline.cc
     range_plan.cc
     read_plan.cc
+    read_set.cc
     recovery_plan.cc
     remote_file_system.cc
     remote_snapshots.cc
@@ -29,6 +31,7 @@ tusk_library(dfs_client
     users.cc
     verified_chunks.cc
     visible_length.cc
+    watch_session.cc
     whole_file.cc
   ALONE  # planted bugs take the place of functions of these (tests/faults/simulation), which the linker can do between objects only
     packet_window.cc

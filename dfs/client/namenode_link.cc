@@ -9,6 +9,7 @@
 #include "common/base/random.h"
 #include "common/rpc/leader_method.h"
 #include "dfs/client/on_behalf_of.h"
+#include "dfs/client/watch_session.h"
 #include "dfs/protocol/convert.h"
 #include "dfs/protocol/safe_mode_text.h"
 
@@ -28,6 +29,7 @@ constexpr std::array kStandbyMethods{kStat.id,   kList.id,      kLocations.id,  
 NameNodeLink::NameNodeLink(ClientOptions options) : options_(std::move(options)), ids_(SecureRandom64(), SecureRandom64()) {}
 
 NameNodeLink::~NameNodeLink() {
+  if (watches_) watches_->Stop();
   if (client_) client_->Stop();
   reader_.reset();
   leader_.reset();
@@ -42,6 +44,7 @@ const rpc::LeaderClient& NameNodeLink::Started() {
     rpc_options.name = "dfs-client";
     client_ = std::make_unique<rpc::Client>(*loop_, std::move(rpc_options));
     leader_.emplace(*client_, options_.NameNodes());
+    watches_ = std::make_shared<WatchSession>(*loop_, *client_, *leader_, options_.user);
   });
   return *leader_;
 }

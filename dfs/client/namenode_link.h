@@ -16,6 +16,7 @@
 #include "common/rpc/leader_client.h"
 #include "common/runtime/task_group.h"
 #include "dfs/client/file_system.h"
+#include "dfs/client/recorded_requests.h"
 #include "dfs/client/request_ids.h"
 #include "dfs/protocol/methods.h"
 #include "dfs/protocol/pipeline_repair.h"
@@ -39,6 +40,7 @@ class NameNodeLink {
         [&](auto request) {
           if constexpr (requires { request.initCaller(); }) FillPlace(request.initCaller());
           fill(request);
+          if (ReadSet* const reads = ReadSet::Current()) RecordRequest<Req>(*reads, watches_, request.asReader());
         },
         std::move(decode), SafeMode::kAsConfigured);
   }
@@ -47,6 +49,7 @@ class NameNodeLink {
   template <class Req, class Rep, class Fill, class Decode>
   auto Change(const rpc::Method<Req, Rep>& method, Fill fill, Decode decode, SafeMode safe_mode = SafeMode::kAsConfigured)
       -> Result<std::invoke_result_t<Decode, typename Rep::Reader>> {
+    ReadSet::MarkIncomplete();
     const RequestIds::Ticket ticket = ids_.Begin();
     auto result = Send(
         method,
@@ -87,10 +90,14 @@ class NameNodeLink {
       while (!reply.ok() && (AwaitBlockReports(reply.status(), begun) || ExtendFirstContact(reply.status(), begun, &call))) {
         reply = ClientFor(method.id).CallBlocking(method, fill, call);
       }
+      const Code code = reply.status().code();
+      if (!reply.ok() && code != Code::kNotFound && code != Code::kNotADirectory) ReadSet::MarkIncomplete();
       if (!reply.ok()) return Explained(std::move(reply).status());
       answered_.store(true, std::memory_order_relaxed);
+      if (ReadSet::Current() != nullptr) RecordReply<Rep>(**reply);
       return decode(**reply);
     } catch (const std::exception& e) {  // Cap'n Proto refuses a malformed message by throwing
+      ReadSet::MarkIncomplete();
       return Corruption("the reply of the NameNode at " + Addresses() + " to " + std::string(method.name) +
                         " cannot be decoded: " + e.what());
     }
@@ -116,6 +123,7 @@ class NameNodeLink {
   std::unique_ptr<LoopThread> loop_;
   std::unique_ptr<rpc::Client> client_;
   std::optional<rpc::LeaderClient> leader_;
+  std::shared_ptr<WatchSession> watches_;
   // With dfs.standby_reads, reads go to a NameNode that is chosen at random, and anew at intervals.
   std::mutex reader_mutex_;
   std::optional<rpc::LeaderClient> reader_;

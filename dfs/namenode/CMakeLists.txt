@@ -28,6 +28,7 @@ tusk_library(dfs_namenode
     lease_table.cc
     live_options.cc
     member.cc
+    watch_table.cc
     namenode.cc
     operator_state.cc
     recent_events.cc

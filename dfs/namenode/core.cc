@@ -34,6 +34,7 @@ Core::Core(asio::io_context& io, const Clock& time, const CoreOptions& given, st
       waiters(io, "DataNodes have not reported enough replicas of the file's blocks yet; ask again"),
       order_waiters(io, "no orders"),
       group_waiters(io, "the groups of the caller are still being looked up by this machine; ask again"),
+      watch_waiters(io, "no changes"),
       tokens(time, given.block_key_interval),
       groups(time),
       proposals(log),
@@ -63,6 +64,7 @@ void Core::FinishRecovery() {
   for (const InodeId inode : leases.Files()) {
     if (const auto last = FindOpenBlock(state->view(), inode)) blocks.blocks().Find(last->id);
   }
+  state->store().OnCommit([this](const Entry& entry) { watches.Changed(entry); });
   blocks.OnReplica([this](BlockId block) { waiters.Changed(block); });
   blocks.orders.OnOrder([this](DataNodeId node) { order_waiters.Changed(node); });
   blocks.orders.OnRecoveryTaken(
@@ -93,6 +95,7 @@ Status Core::Apply(const coordination::EntryView& entry) {
 }
 
 void Core::ApplyEdit(coordination::LogIndex index, edit::Edit::Reader edit) {
+  watches.BeginEdit(edit.isSetPermission() || edit.isSetOwner() || edit.isSetAcl());
   state->Apply(index, edit, applied_);
   if (edit.isSkipStamps()) LoadGenerationHistory(*this);
   blocks.history.SetNextGeneration(state->meta().next_generation);
@@ -101,6 +104,7 @@ void Core::ApplyEdit(coordination::LogIndex index, edit::Edit::Reader edit) {
   if (!applied_.effects.leases.empty()) leases.Apply(applied_.effects, clock.Now());
   if (edit.isSetOperatorState()) operator_state.Applied(BytesOf(edit.getSetOperatorState().getName()));
   if (!leads()) return;
+  for (const uint64_t session : watches.EndEdit()) watch_waiters.Changed(session);
   for (const InodeId inode : applied_.effects.garbage) reclaimer.Add(inode);
   for (const InodeId inode : applied_.effects.unsatisfied) satisfier.Add(inode);
 }
@@ -123,6 +127,8 @@ void Core::StepDown() {
   blocks.StepDown();
   proposals.Close();
   waiters.FailAll(replication.NotLeader());
+  watch_waiters.FailAll(replication.NotLeader());
+  watches = {};
   recoveries = {};
   reclaimer = {};
   satisfier = {};
@@ -187,6 +193,8 @@ void Core::Tick() {
   waiters.Expire(clock.Now());
   order_waiters.Expire(clock.Now());
   group_waiters.Expire(clock.Now());
+  watch_waiters.Expire(clock.Now());
+  watches.Expire(clock.Now());
 }
 
 }  // namespace tusk::dfs::namenode

@@ -30,6 +30,7 @@
 #include "dfs/namenode/trash_emptier.h"
 #include "dfs/namenode/user_groups.h"
 #include "dfs/namenode/waiters.h"
+#include "dfs/namenode/watch_table.h"
 
 namespace tusk::dfs::namenode {
 
@@ -107,6 +108,7 @@ class Core {
     waiters.Stop();
     order_waiters.Stop();
     group_waiters.Stop();
+    watch_waiters.Stop();
   }
   // What the machine says of a user; who waited for it goes on.
   void LearnGroups(const std::string& user, std::vector<std::string> names) {
@@ -130,6 +132,8 @@ class Core {
   Waiters<BlockId> waiters;            // until blocks have enough reported replicas
   Waiters<DataNodeId> order_waiters;   // until nodes are given orders
   Waiters<std::string> group_waiters;  // until the groups of users are known
+  Waiters<uint64_t> watch_waiters;     // until a watch of a session is triggered
+  WatchTable watches;
   TokenKeys tokens;
   UserGroups groups;
   HostLists hosts;

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/runtime/ticks.h"
 #include "dfs/namenode/image/image_reader.h"
 #include "dfs/namenode/ops/operation.h"
 
@@ -20,7 +21,7 @@ constexpr std::chrono::seconds kReelectionPatience{5};
 
 Task<void> Every(std::chrono::milliseconds interval, std::function<Task<void>()> step) {
   while (true) {
-    const Status slept = co_await SleepFor(interval);  // a statement of its own: g++ 12 breaks the frame otherwise
+    const Status slept = co_await SleepFor(UntilNextTick(interval));  // a statement of its own: g++ 12 breaks the frame otherwise
     if (!slept.ok()) co_return;
     co_await step();
   }
@@ -30,7 +31,7 @@ Task<void> Every(std::chrono::milliseconds interval, std::function<Task<void>()>
 Task<void> WorkOnBlocks(Core& core) {
   while (true) {
     const bool more = core.blocks.Work();
-    const Status slept = co_await SleepFor(more ? kWorkPause : kIdlePause);
+    const Status slept = co_await SleepFor(more ? Duration(kWorkPause) : UntilNextTick(kIdlePause));
     if (!slept.ok()) co_return;
   }
 }
@@ -40,7 +41,8 @@ Task<void> StepForever(Core& core, Task<bool> (*step)(Core&)) {
   while (true) {
     const TimePoint begun = core.clock.Now();
     const bool more = co_await step(core);
-    const Status slept = co_await SleepFor(more ? std::max<Duration>(kWorkPause, core.clock.Now() - begun) : kIdlePause);
+    const Status slept =
+        co_await SleepFor(more ? std::max<Duration>(kWorkPause, core.clock.Now() - begun) : UntilNextTick(kIdlePause));
     if (!slept.ok()) co_return;
   }
 }

@@ -33,6 +33,8 @@ constexpr bool IsOneOfMethods(uint16_t id) {
 
 constexpr Route RouteOf(uint16_t id) {
   if (IsOneOfMethods<kRegister, kHeartbeat, kBlockReport, kBlockEvents, kAwaitOrders>(id)) return Route::kReport;
+  // These return no state, and a standby refuses them itself.
+  if (IsOneOfMethods<kWatchPaths, kAwaitChanges>(id)) return Route::kReport;
   if (IsOneOfMethods<kStat, kList, kLocations, kContentSummary, kCheckAccess, kGetAcl, kGetXattrs, kListSnapshots, kSnapshotDiff,
                      kUserQuotas, kServerDefaults>(id)) {
     return Route::kRead;

@@ -22,6 +22,9 @@ struct NameNodeMethod : Method<RequestType, ReplyType> {
   constexpr NameNodeMethod(uint16_t number, std::string_view metric, std::string_view audited_as, Repeat again = Repeat::kSafe)
       : Method<RequestType, ReplyType>{number, metric, again, audited_as.empty() ? rpc::Callers::kDaemons : rpc::Callers::kUsers},
         audited(audited_as) {}
+  // For a request that is not audited although users may send it.
+  constexpr NameNodeMethod(uint16_t number, std::string_view metric, rpc::Callers who)
+      : Method<RequestType, ReplyType>{number, metric, Repeat::kSafe, who} {}
   std::string_view audited;
 };
 
@@ -91,6 +94,10 @@ inline constexpr NameNodeMethod<wire::SatisfyStoragePolicyRequest, wire::Satisfy
 inline constexpr NameNodeMethod<wire::CreateSymlinkRequest, wire::CreateSymlinkReply> kCreateSymlink{47, "create_symlink",
                                                                                                      "createSymlink"};
 inline constexpr NameNodeMethod<wire::RenameAllRequest, wire::RenameAllReply> kRenameAll{48, "rename_all", "renameAll"};
+inline constexpr NameNodeMethod<wire::WatchPathsRequest, wire::WatchPathsReply> kWatchPaths{58, "watch_paths",
+                                                                                            rpc::Callers::kUsers};
+inline constexpr NameNodeMethod<wire::AwaitChangesRequest, wire::AwaitChangesReply> kAwaitChanges{59, "await_changes",
+                                                                                                  rpc::Callers::kUsers};
 
 // Operators.
 inline constexpr NameNodeMethod<wire::RefreshNodesRequest, wire::RefreshNodesReply> kRefreshNodes{60, "refresh_nodes",
@@ -126,6 +133,6 @@ using NameNodeMethods =
                kGetXattrs, kSetQuota, kSnapshot, kListSnapshots, kSnapshotDiff, kExpunge, kSetUserQuota, kUserQuotas,
                kSetStoragePolicy, kSatisfyStoragePolicy, kCreateSymlink, kRenameAll, kRefreshNodes, kTellDataNode, kOpenFiles,
                kFindBlock, kMetaSave, kSettings, kRegister, kHeartbeat, kBlockReport, kBlockEvents, kCommitRecovery, kAwaitOrders,
-               kPrepareBackup, kRestoreInodes>;
+               kPrepareBackup, kRestoreInodes, kWatchPaths, kAwaitChanges>;
 
 }  // namespace tusk::dfs

@@ -656,3 +656,28 @@ struct RestoreInodesRequest {  # errors: permissionDenied (not the superuser), n
   entries @2 :List(Entry);     # at most 1000
 }
 struct RestoreInodesReply {}
+
+# Watches tell a client that a read may now give another result. Each is reported once. They belong to a session, which only the
+# leader keeps, in memory: after any error, the client takes all of them for changed and begins a new session.
+struct WatchPathsRequest {  # errors: notFound (the session has ended), resourceExhausted (too many sessions)
+  struct Path {
+    path @0 :Text;          # it need not exist
+    children @1 :Bool;      # also the status of each child
+    xattrs @2 :Bool;
+  }
+  caller @0 :Types.CallerId;  # user only
+  session @1 :UInt64;         # 0: a new one
+  watch @2 :UInt64;           # chosen by the client
+  paths @3 :List(Path);
+}
+struct WatchPathsReply {
+  session @0 :UInt64;
+  accepted @1 :Bool;        # false: a path is closed to the user or in a snapshot, or there are too many
+}
+
+struct AwaitChangesRequest {  # held for up to two seconds. errors: notFound (the session has ended)
+  caller @0 :Types.CallerId;  # user only
+  session @1 :UInt64;
+  ended @2 :List(UInt64);     # watches that the client no longer needs
+}
+struct AwaitChangesReply { changed @0 :List(UInt64); }

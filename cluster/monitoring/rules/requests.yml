@@ -6,11 +6,11 @@ groups:
     interval: 15s
     rules:
       - record: job:tusk_namenode_requests:rate5m
-        expr: sum without (instance, node, method) (rate(tusk_namenode_request_seconds_count{method!~"await_orders|complete"}[5m]))
+        expr: sum without (instance, node, method) (rate(tusk_namenode_request_seconds_count{method!~"await_changes|await_orders|complete"}[5m]))
       - record: job:tusk_namenode_bad_requests:rate5m
         expr: >-
           job:tusk_namenode_requests:rate5m
-          - sum without (instance, node, method, le) (rate(tusk_namenode_request_seconds_bucket{method!~"await_orders|complete", le="0.1"}[5m]))
+          - sum without (instance, node, method, le) (rate(tusk_namenode_request_seconds_bucket{method!~"await_changes|await_orders|complete", le="0.1"}[5m]))
           + sum without (instance, node) (rate(tusk_namenode_requests_unserved_total[5m]))
       - record: job:tusk_namenode_bad_requests:ratio_rate5m
         expr: job:tusk_namenode_bad_requests:rate5m / (job:tusk_namenode_requests:rate5m > 0)

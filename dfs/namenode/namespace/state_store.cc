@@ -154,6 +154,9 @@ void StateStore::Begin() {
 
 void StateStore::Commit() {
   in_transaction_ = false;
+  if (on_commit_) {
+    for (const Undo& undo : undo_) on_commit_(undo.after != nullptr ? *undo.after : *undo.before);
+  }
   for (const Undo& undo : undo_) {
     if (undo.before != nullptr && undo.before != undo.after) Discard(undo.before);
   }

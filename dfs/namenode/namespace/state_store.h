@@ -85,6 +85,8 @@ class StateStore final : public View {
   // Runs before a delta is frozen, to put (PutLate) what is of the log's state but not in the table yet: the record that names
   // the state (Meta), answers.
   void BeforeFlush(std::function<void()> hook) { before_flush_ = std::move(hook); }
+  // Sees each key that a transaction has changed, with its new value or, if it was deleted, possibly its old one.
+  void OnCommit(std::function<void(const Entry&)> hook) { on_commit_ = std::move(hook); }
   void PutLate(std::string_view key, std::string_view value) { Write(key, value, false); }
   // Begins to write what was changed, unless a flush runs already. At the same moments.
   void Flush();
@@ -151,6 +153,7 @@ class StateStore final : public View {
   const Options options_;
   std::function<void()> before_flush_;
   std::function<void()> before_soft_flush_;
+  std::function<void(const Entry&)> on_commit_;
   mutable EntryArena arena_;  // before what lies in it
   mutable boost::unordered_flat_set<Slot, KeyHash, SameKey, PageAllocator<Slot>> table_;
   mutable EntryList clean_;  // oldest first

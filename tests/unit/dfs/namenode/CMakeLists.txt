@@ -4,6 +4,7 @@ tusk_test(dfs_namenode_test
     access_times_test.cc
     acl_test.cc
     audit_test.cc
+    watch_table_test.cc
     block_map_test.cc
     block_reports_test.cc
     copies_test.cc
