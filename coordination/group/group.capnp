@@ -32,8 +32,9 @@ struct StepRequest {   # Repeatable. invalidArgument: another cluster's, or malf
   group @1 :Text;
   message @2 :RaftMessage;
   address @3 :Text;               # of the sender, for the answer: a new member does not know the others yet
+  takesAnswer @4 :Bool;
 }
-struct StepReply {}    # says nothing: answers are messages of their own
+struct StepReply { answer @0 :RaftMessage; }   # only with takesAnswer, and if it is ready; other answers are requests of their own
 
 struct SnapshotChunkRequest {   # Repeatable. Errors as above; aborted: this snapshot is no news here.
   cluster @0 :UInt64;

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/runtime/ticks.h"
 #include "coordination/group/group_start.h"
 
 namespace tusk::coordination {
@@ -100,9 +101,13 @@ Task<void> Group::TickForever() {
   while (!stopped_) {
     last_tick_ = Now();
     if (options_.max_tick_gap.count() != 0) stalled_ = MillisOf(clock_) - last_tick_;
-    Step(raft::Tick{random_()});
-    const Status slept = co_await SleepFor(options_.tick);
-    if (!slept.ok()) co_return;
+    const raft::Millis heartbeat = options_.raft.heartbeat;
+    Step(raft::Tick{random_(), core_.IsQuietFor(heartbeat) ? heartbeat : 0});
+    is_ticking_slowly_ = core_.IsQuietFor(heartbeat);
+    // Members notice a lost leader at the same moment. With equal pauses, their elections would often begin together.
+    const Duration fast = Duration(options_.tick) * static_cast<int64_t>(250 + random_.Below(750)) / 1000;
+    const Duration pause = is_ticking_slowly_ ? UntilNextTick(std::chrono::milliseconds(heartbeat)) : fast;
+    co_await needs_ticks_.WaitUntil(Clock::System().Now() + pause);
   }
 }
 
@@ -124,6 +129,10 @@ void Group::StepAll() {
     ApplyEffects(core_.Step(event));
   }
   stepping_ = false;
+  if (is_ticking_slowly_ && !core_.IsQuietFor(options_.raft.heartbeat)) {
+    is_ticking_slowly_ = false;
+    needs_ticks_.NotifyAll();
+  }
 }
 
 Effects Group::ProposeAppended() {
@@ -185,6 +194,10 @@ void Group::ApplyEffects(Effects effects) {
 // --- Messages
 
 void Group::Send(Message message) {
+  if (message.to == answered_ && message.kind == MessageKind::kAppendReply && !answer_) {
+    answer_ = std::move(message);
+    return;
+  }
   if (const std::string address = AddressOf(message.to); !address.empty()) transport_.Send(address, std::move(message));
 }
 
@@ -261,6 +274,13 @@ void Group::Deliver(Message message) {
   const bool is_stranger = !core_.configuration().IsMember(message.from) && message.from != core_.leader();
   if (options_.sole_voter_ignores_strangers && core_.IsSoleVoter() && is_stranger) return;
   if (!stopped_) Step(raft::Receive{std::move(message)});
+}
+
+std::optional<Message> Group::DeliverAndAnswer(Message message) {
+  answered_ = message.from;
+  Deliver(std::move(message));
+  answered_ = raft::kNobody;
+  return std::exchange(answer_, std::nullopt);
 }
 
 Task<Status> Group::Install(Snapshot snapshot) {

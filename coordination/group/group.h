@@ -19,6 +19,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -27,6 +28,7 @@
 #include "common/runtime/loop_thread.h"
 #include "common/runtime/one_shot.h"
 #include "common/runtime/task_group.h"
+#include "common/runtime/wakeup.h"
 #include "coordination/group/machine.h"
 #include "coordination/group/replica_log.h"
 #include "coordination/group/transport.h"
@@ -38,8 +40,8 @@ namespace tusk::coordination {
 class Group {
  public:
   struct Options {
-    raft::Raft::Options raft;  // raft.self is this member
-    std::chrono::milliseconds tick{20};
+    raft::Raft::Options raft;            // raft.self is this member
+    std::chrono::milliseconds tick{20};  // a quiet group has one tick for each heartbeat
     size_t memory_bytes = 32 << 20;      // of entries kept for the peers and for applying
     size_t apply_bytes = 4 << 20;        // applied at a time when entries come from the disk
     LogIndex trailing_entries = 10'000;  // kept behind a snapshot, for members that are only a little late
@@ -103,6 +105,8 @@ class Group {
   // From the transport. Learn: where a member is reached that the configuration here does not name yet.
   void Learn(raft::NodeId node, std::string address) { heard_from_[node] = std::move(address); }
   void Deliver(raft::Message message);
+  // If the message is an append that can be answered at once, this returns the answer instead of sending it.
+  std::optional<raft::Message> DeliverAndAnswer(raft::Message message);
   // Whether a snapshot that the leader offers would be news here.
   bool Wants(LogIndex index, Term term) const { return core_.Wants(index, term); }
   // A snapshot has come. kAborted: it is no news any more.
@@ -197,6 +201,11 @@ class Group {
   raft::NodeId told_leader_ = raft::kNobody;
   Term told_term_ = 0;
   asio::io_context& context_;
+  bool is_ticking_slowly_ = false;
+  Wakeup needs_ticks_{context_};
+  // While DeliverAndAnswer runs: whom it answers, and with what.
+  raft::NodeId answered_ = raft::kNobody;
+  std::optional<raft::Message> answer_;
   TaskGroup tasks_;
 };
 

@@ -10,6 +10,7 @@
 #include "common/base/random.h"
 #include "common/base/try.h"
 #include "common/net/endpoint.h"
+#include "common/runtime/ticks.h"
 #include "common/text/delimited.h"
 
 namespace tusk::coordination {
@@ -50,7 +51,7 @@ Task<void> MembershipManager::ReconcileForever() {
       co_await Report();
     }
     const bool waits = identity_.cluster != 0 && !group_.leads();
-    const Status slept = co_await SleepFor(waits ? kReportPause : kKeepPause);
+    const Status slept = co_await SleepFor(UntilNextTick(waits ? kReportPause : kKeepPause));
     if (!slept.ok()) co_return;
   }
 }

@@ -111,14 +111,27 @@ Task<void> RpcTransport::SendOne(net::Endpoint peer, std::string address, Messag
                                              request.setCluster(cluster_id_);
                                              request.setGroup(options_.group);
                                              request.setAddress(options_.address);
+                                             request.setTakesAnswer(group_ != nullptr);
                                              ToWire(message, request.initMessage());
                                            },
                                            {.deadline = std::chrono::milliseconds(2'000), .retry = false});
   --in_flight_[address];
+  if (reply.ok() && group_ != nullptr) DeliverAnswer(**reply, message.to);
   // Members come and go; what a refusal means is worth a line.
   const bool refused = !reply.ok() && !IsRetryable(reply.status().code()) && reply.status().code() != Code::kCancelled &&
                        reply.status().code() != Code::kDeadlineExceeded;
   LOG_IF_EVERY_N(WARNING, refused, 100) << "member " << message.to << " at " << address << " refuses: " << reply.status();
+}
+
+void RpcTransport::DeliverAnswer(wire::StepReply::Reader reply, raft::NodeId from) {
+  if (!reply.hasAnswer()) return;
+  Result<Message> answer = Corruption("");
+  try {
+    answer = FromWire(reply.getAnswer());
+  } catch (const kj::Exception&) {
+    LOG_EVERY_N(WARNING, 100) << "member " << from << " has sent a malformed answer";
+  }
+  if (answer.ok() && answer->from == from && answer->to == group_->self()) group_->Deliver(std::move(*answer));
 }
 
 Task<Status> RpcTransport::SendSnapshot(std::string address, raft::NodeId to, Snapshot snapshot) {
@@ -166,8 +179,7 @@ Task<Status> RpcTransport::SendSnapshot(std::string address, raft::NodeId to, Sn
 // --- Receiving
 
 void RpcGroups::Serve(rpc::Server& server) {
-  server.Handle(kRaftStep,
-                [this](const rpc::CallContext&, auto request, auto) -> Task<Status> { co_return co_await Step(request); });
+  server.Handle(kRaftStep, [this](const rpc::CallContext&, auto request, auto reply) { return Step(request, reply); });
   server.Handle(kSnapshotChunk, [this](const rpc::CallContext&, auto request, auto reply) -> Task<Status> {
     co_return co_await TakeChunk(request, reply);
   });
@@ -185,7 +197,7 @@ Result<RpcGroups::Target> RpcGroups::Find(uint64_t cluster, const std::string& n
   return found->second;
 }
 
-Task<Status> RpcGroups::Step(wire::StepRequest::Reader request) {
+Task<Status> RpcGroups::Step(wire::StepRequest::Reader request, wire::StepReply::Builder reply) {
   TUSK_CO_ASSIGN(const Target target, Find(request.getCluster(), request.getGroup()));
   TUSK_CO_ASSIGN(Message message, FromWire(request.getMessage()));
   if (message.to != target.group->self()) {
@@ -193,7 +205,11 @@ Task<Status> RpcGroups::Step(wire::StepRequest::Reader request) {
                               std::to_string(target.group->self()) + ", whose folder is another one");
   }
   if (request.getAddress().size() > 0) target.group->Learn(message.from, request.getAddress());
-  target.group->Deliver(std::move(message));
+  if (!request.getTakesAnswer()) {
+    target.group->Deliver(std::move(message));
+  } else if (const std::optional<Message> answer = target.group->DeliverAndAnswer(std::move(message))) {
+    ToWire(*answer, reply.initAnswer());
+  }
   co_return OkStatus();
 }
 

@@ -33,17 +33,21 @@ class RpcTransport final : public Transport {
   void Send(const std::string& address, raft::Message message) override;
   Task<Status> SendSnapshot(std::string address, raft::NodeId to, Snapshot snapshot) override;
   void set_cluster(uint64_t id) { cluster_id_ = id; }
+  // Lets answers come back in the replies, which halves the messages of a heartbeat. The group outlives Stop.
+  void DeliverAnswersTo(Group& group) { group_ = &group; }
   void set_address(std::string address) { options_.address = std::move(address); }
   Task<void> Stop() { return tasks_.CancelAndJoin(); }
 
  private:
   Task<void> SendOne(net::Endpoint peer, std::string address, raft::Message message);
+  void DeliverAnswer(wire::StepReply::Reader reply, raft::NodeId from);
 
   rpc::Client& client_;
   storage::Disk& disk_;
   WorkerPool& pool_;
   Options options_;
   uint64_t cluster_id_;
+  Group* group_ = nullptr;
   std::map<std::string, size_t> in_flight_;
   TaskGroup tasks_;
 };
@@ -63,7 +67,7 @@ class RpcGroups {
     SnapshotReceiver* receiver = nullptr;
   };
   Result<Target> Find(uint64_t cluster, const std::string& name) const;
-  Task<Status> Step(wire::StepRequest::Reader request);
+  Task<Status> Step(wire::StepRequest::Reader request, wire::StepReply::Builder reply);
   Task<Status> TakeChunk(wire::SnapshotChunkRequest::Reader request, wire::SnapshotChunkReply::Builder reply);
 
   uint64_t cluster_id_;

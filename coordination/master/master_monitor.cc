@@ -6,6 +6,7 @@
 
 #include "common/base/version.h"
 #include "common/rpc/leader_method.h"
+#include "common/runtime/ticks.h"
 #include "coordination/master/diagnosis.h"
 #include "coordination/master/discovery.h"
 #include "coordination/master/master_group_impl.h"
@@ -20,9 +21,9 @@ constexpr std::chrono::milliseconds kPeerIntervalWithProblems{250};
 constexpr std::chrono::milliseconds kPeerDeadline{500};
 // Masters that are started together may take this long to open their states.
 constexpr std::chrono::seconds kStartPatience{60};
-constexpr std::chrono::milliseconds kDiskInterval{250};
+constexpr std::chrono::milliseconds kDiskInterval{200};
 // Checks are counted, and not time, so that a pause of the whole process is not blamed on the disk.
-constexpr int kSlowDiskChecks = 8;
+constexpr int kSlowDiskChecks = 10;
 constexpr std::chrono::seconds kSlowDiskMemory{30};
 
 }  // namespace
@@ -52,7 +53,10 @@ Task<void> MasterGroup::Impl::WatchLeader() {
       if (!changed) co_return;
       continue;
     }
-    const Status slept = co_await SleepFor(options.election_timeout / 10);
+    const std::chrono::milliseconds until_silent = silence - std::chrono::milliseconds(group->LeaderSilence());
+    const std::chrono::milliseconds pause =
+        until_silent.count() > 0 ? std::min(until_silent, silence) : options.election_timeout / 10;
+    const Status slept = co_await SleepFor(pause);
     if (!slept.ok()) co_return;
     const Term term = leadership.term;
     const Result<net::Endpoint> leader = net::ParseEndpoint(leadership.address);
@@ -151,7 +155,7 @@ Task<void> MasterGroup::Impl::WatchDisk() {
   LogIndex awaited = 0;
   int checks = 0;
   while (replaced.ok()) {
-    const Status slept = co_await SleepFor(kDiskInterval);
+    const Status slept = co_await SleepFor(UntilNextTick(kDiskInterval));
     if (!slept.ok()) co_return;
     // A standby's log may have been truncated since.
     if (group->core().saved() >= std::min(awaited, group->last())) {

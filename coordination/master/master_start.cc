@@ -33,7 +33,7 @@ Group::Options MasterTiming(raft::NodeId self, std::chrono::milliseconds electio
   options.raft.election_min = static_cast<raft::Millis>(election_timeout.count());
   options.raft.heartbeat = std::max<raft::Millis>(options.raft.election_min / 5, 1);
   options.raft.max_uncommitted_bytes = 256 << 20;
-  options.max_tick_gap = std::max(election_timeout / 5, 2 * options.tick);
+  options.max_tick_gap = std::max(election_timeout / 5, options.tick) + options.tick;
   options.sole_voter_ignores_strangers = true;
   // The loop must get back to its heartbeats between two batches of a long replay.
   options.apply_bytes = 256 << 10;
@@ -162,6 +162,7 @@ Status MasterGroup::Impl::Attach(MasterState& master, rpc::Server& server) {
   auto opened = Group::Open(loop, clock, *log, *this, *transport, MasterTiming(record.self, options.election_timeout), {});
   if (!opened.ok()) return WithRemedy(opened.status());
   group = std::move(*opened);
+  transport->DeliverAnswersTo(*group);
 
   MembershipManager::Options members;
   members.directory = options.directory;

@@ -62,7 +62,7 @@ void Raft::On(const Tick& tick) {
       if (!QuorumHeard()) return BecomeFollower(state_.term, kNobody);
     }
     if (transfer_to_ != kNobody && now_ >= transfer_deadline_) transfer_to_ = kNobody;
-    if (now_ >= heartbeat_due_) {
+    if (now_ + tick.next_in >= heartbeat_due_) {
       heartbeat_due_ = now_ + options_.heartbeat;
       Broadcast(true);
     }

@@ -86,6 +86,11 @@ class Raft {  // many small rules over one state, which no two parts could share
   // heard since the start.
   bool was_handed_over() const { return by_transfer_; }
   std::optional<Millis> leader_was_silent() const { return leader_was_silent_; }
+  // Whether only heartbeats need a tick within this time.
+  bool IsQuietFor(Millis time) const {
+    return role_ == Role::kLeader ? !transferring()
+                                  : role_ == Role::kFollower && leader_ != kNobody && now_ + time < election_deadline_;
+  }
   bool recovering() const { return lost_up_to_ != 0; }
   const std::map<NodeId, Progress>& progress() const { return progress_; }
 

@@ -87,6 +87,7 @@ struct Message {
 // --- Events
 struct Tick {
   uint64_t random = 0;  // a fresh random word, for the next election timeout
+  Millis next_in = 0;   // the next tick may take this long, so a heartbeat that falls due before is sent now
 };
 struct Receive {
   Message message;

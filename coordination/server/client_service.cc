@@ -13,6 +13,7 @@
 #include "common/base/random.h"
 #include "common/base/try.h"
 #include "common/net/socket_address.h"
+#include "common/runtime/ticks.h"
 #include "coordination/server/membership.h"
 #include "coordination/server/reconfig.h"
 
@@ -305,7 +306,7 @@ int64_t ClientService::GroupTime() {
 Task<void> ClientService::TickForever() {
   TimePoint last = clock_.Now(), reaped = last;
   for (int tick = 1;; ++tick) {
-    const Status slept = co_await SleepFor(kSessionTick);
+    const Status slept = co_await SleepFor(UntilNextTick(kSessionTick));
     if (!slept.ok()) co_return;
     const TimePoint now = clock_.Now();
     const auto passed = std::chrono::duration_cast<std::chrono::milliseconds>(now - std::exchange(last, now));

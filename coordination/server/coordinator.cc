@@ -176,6 +176,7 @@ Status Coordinator::Impl::OpenFolder() {
   TUSK_ASSIGN(options.lost_up_to, LostUpTo(disk, directory));
   repairing = options.lost_up_to != 0;
   TUSK_ASSIGN(group, Group::Open(loop, clock, *log, *machine, *transport, options, identity.first));
+  transport->DeliverAnswersTo(*group);
   return OkStatus();
 }
 

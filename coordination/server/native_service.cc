@@ -5,6 +5,7 @@
 
 #include "common/base/byte_codec.h"
 #include "common/base/try.h"
+#include "common/runtime/ticks.h"
 
 namespace tusk::coordination {
 namespace {
@@ -122,7 +123,7 @@ void NativeService::OnReplaced() {
 
 Task<void> NativeService::TickForever() {
   for (int tick = 1;; ++tick) {
-    const Status slept = co_await SleepFor(kFollowTick);
+    const Status slept = co_await SleepFor(UntilNextTick(kFollowTick));
     if (!slept.ok()) co_return;
     const TimePoint now = clock_.Now();
     std::vector<Waiting*> late;

@@ -11,6 +11,7 @@
 #include "common/net/own_address.h"
 #include "common/net/socket.h"
 #include "common/rpc/leader_client.h"
+#include "common/runtime/ticks.h"
 #include "common/security/token_follower.h"
 #include "dfs/client/users.h"
 #include "dfs/protocol/nameservice.h"
@@ -235,7 +236,7 @@ Task<void> JobTracker::Impl::TickForever() {
   using std::chrono::milliseconds;
   const milliseconds pause = std::clamp(config.Get(kHeartbeatInterval) / 2, milliseconds(10), milliseconds(500));
   for (;;) {
-    const Status slept = co_await SleepFor(pause);
+    const Status slept = co_await SleepFor(UntilNextTick(pause));
     if (!slept.ok()) co_return;
     Tick();
   }

@@ -16,6 +16,7 @@
 #include "common/observe/logging.h"
 #include "common/observe/metrics.h"
 #include "common/runtime/loop_thread.h"
+#include "common/runtime/ticks.h"
 #include "dfs/client/users.h"
 #include "dfs/protocol/settings.h"
 #include "mapreduce/client/setting_flags.h"
@@ -265,7 +266,7 @@ Task<void> TaskTracker::Impl::SweepForever() {
   const auto pause = std::clamp(timeout / 4, std::chrono::milliseconds(25), std::chrono::milliseconds(1000));
   TimePoint next_prune = clock.Now();
   for (;;) {
-    const Status slept = co_await SleepFor(pause);
+    const Status slept = co_await SleepFor(UntilNextTick(pause));
     if (!slept.ok()) co_return;
     for (const AttemptId& id : table.Expire(clock.Now(), timeout)) {
       const observe::LogFields fields({{"job", id.task.job}, {"attempt", id.ToString()}});

@@ -29,7 +29,9 @@ Result<std::shared_ptr<const CatalogView>> CatalogFollower::Refresh() {
 }
 
 Status CatalogFollower::Follow(std::chrono::milliseconds wait) {
-  const Result<coordination::Followed> news = client_.Follow(FollowedPlaces(), position_, wait);
+  const int64_t position = position_;
+  const Result<coordination::Followed> news = client_.Follow(FollowedPlaces(), position, wait);
+  if (news.ok() && position >= 0 && news->up_to == position) return OkStatus();
   return news.ok() || news.status().code() == Code::kNotFound ? CatchUp() : news.status();
 }
 

@@ -5,6 +5,7 @@
 #include <condition_variable>
 
 #include "common/base/try.h"
+#include "common/runtime/ticks.h"
 #include "coordination/protocol/settings.h"
 #include "dfs/protocol/undo_settings.h"
 #include "tablets/protocol/hbase_settings.h"
@@ -31,7 +32,8 @@ std::jthread Repeat(const char* what, milliseconds pause, std::function<Status(c
       const Status done = step(stop);
       LOG_IF(WARNING, !done.ok() && done != before) << "cannot " << what << ", and will try again: " << done;
       before = done;
-      never_notified.wait_for(lock, stop, done.ok() ? pause : std::max(pause, milliseconds(100)), [] { return false; });
+      never_notified.wait_for(lock, stop, done.ok() ? UntilNextTick(pause) : Duration(std::max(pause, milliseconds(100))),
+                              [] { return false; });
     }
   });
 }
@@ -106,7 +108,7 @@ Status TabletServer::Start() {
   serving_threads_.push_back(Repeat("renew the lease", kLease / 5, [this] { return open_.RenewLease(); }));
   serving_threads_.push_back(Repeat("follow the catalog", {}, [this] { return follower_.Follow(milliseconds(200)); }));
   serving_threads_.push_back(Repeat("update the gauges", milliseconds(1000), [this] { return UpdateGauges(); }));
-  snapshot_thread_ = Repeat("end what snapshots no longer use", milliseconds(100), [this] {
+  snapshot_thread_ = Repeat("end what snapshots no longer use", milliseconds(200), [this] {
     snapshots_.participant.EndIdleHolds();
     snapshots_.reader.CloseIdle();
     return OkStatus();

@@ -121,6 +121,8 @@ class Member {
     options.seed = id_;
     options.lost_up_to = lost_up_to;
     TUSK_ASSIGN(group_, Group::Open(*loop_, Clock::System(), *log_, *machine_, *transport_, options, first));
+    // The others stand for members of an earlier release.
+    if (id_ % 2 == 1) transport_->DeliverAnswersTo(*group_);
     loop_->CallBlocking([&] {
       groups_->Add("numbers", *group_, *receiver_);
       group_->Start();
