@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "dfs/client/change_watch.h"
 #include "sqlgateway/api/field_fit.h"
 #include "sqlgateway/api/file_rows.h"
 #include "sqlgateway/api/new_rows.h"
@@ -22,8 +23,8 @@
 namespace tusk::sql {
 namespace {
 
-constexpr std::chrono::milliseconds kLookAtLogEvery{100};  // one request, while nothing happens
-constexpr std::chrono::seconds kFlushRowLogEvery{1};       // each move is a commit and a small file
+constexpr std::chrono::milliseconds kLookAtLogEvery{100};
+constexpr std::chrono::seconds kFlushRowLogEvery{1};  // each move is a commit and a small file
 constexpr uint8_t kMayWrite = 2;
 constexpr std::string_view kBeginAnew = "; submit the stream under another --name to begin anew";
 
@@ -208,16 +209,20 @@ class LogFollower final : public TableFollower {
   // For new versions. Ingested rows are made one only when all others have been given.
   Status Look() {
     if (clock_.Now() < look_at_) return OkStatus();
-    const auto newest = warehouse_->catalog().Snapshot(folder_);
+    const auto newest = log_.Get([this] { return warehouse_->catalog().Snapshot(folder_); });
     if (newest.status().code() == Code::kNotFound)
       return InvalidArgument(name_ +
                              " has been dropped or renamed while the stream read it; submit it again with the table's name");
     TUSK_TRY(newest.status());
     const bool is_at_end = next_.version > newest_->version;
     newest_ = *newest;
-    if (is_at_end && clock_.Now() >= move_at_) {
+    if (is_at_end && clock_.Now() >= move_at_ && !row_log_.IsCurrent()) {
       move_at_ = clock_.Now() + kFlushRowLogEvery;
-      TUSK_ASSIGN(newest_, warehouse_->catalog().CaughtUp(folder_));
+      // The next look must not return an older version than this one.
+      log_.Invalidate();
+      auto caught_up = row_log_.Record([this] { return warehouse_->catalog().CaughtUp(folder_); });
+      if (!caught_up.ok()) row_log_.Invalidate();
+      TUSK_ASSIGN(newest_, std::move(caught_up));
     }
     TUSK_TRY(CheckSameTable());
     look_at_ = clock_.Now() + kLookAtLogEvery;
@@ -254,6 +259,8 @@ class LogFollower final : public TableFollower {
   const std::unique_ptr<warehouse::Warehouse> warehouse_;
   const std::unique_ptr<FileRows> rows_;
   tables::SnapshotPtr newest_;
+  dfs::Watched<tables::SnapshotPtr> log_;
+  dfs::ChangeWatch row_log_;
   TimePoint look_at_{}, move_at_{};
 
   TablePosition told_;                         // behind the last row that was given

@@ -1,4 +1,4 @@
-tusk_library(sqlgateway_view_discovery SOURCES view_discovery.cc view_status.cc DEPS tusk::common_base tusk::common_json tusk::dfs_client tusk::sqlgateway_file_names)
+tusk_library(sqlgateway_view_discovery SOURCES view_discovery.cc view_leases.cc view_status.cc DEPS tusk::common_base tusk::common_json tusk::dfs_client tusk::sqlgateway_file_names)
 if(TUSK_HAS_SQL)
   # What a SQL session needs to define a continuous view.
   tusk_library(sqlgateway_view_plan

@@ -5,6 +5,7 @@
 #include "common/base/clock.h"
 #include "common/base/try.h"
 #include "common/text/delimited.h"
+#include "dfs/client/read_set.h"
 #include "mapreduce/datastream/stream_connector.h"
 #include "sqlgateway/execution/warehouse/kafka_tables.h"
 #include "sqlgateway/views/kafka_values.h"
@@ -73,6 +74,7 @@ class KafkaInput final : public ViewInput {
   }
 
   Result<InputPosition> Poll(warehouse::Context&, const InputPosition& committed) override {
+    dfs::ReadSet::MarkIncomplete();
     TUSK_TRY(OpenNewPartitions(committed));
     batch_.emplace(table_, no_values_);
     for (bool has_more = true; std::exchange(has_more, false) && batch_->values().bytes() < kMaxBatchBytes;) {

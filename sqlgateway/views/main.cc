@@ -23,6 +23,7 @@
 #include "sqlgateway/values/protocol/settings.h"
 #include "sqlgateway/values/protocol/worker_link.h"
 #include "sqlgateway/views/view_job.h"
+#include "sqlgateway/views/view_leases.h"
 
 namespace tusk::sql::views {
 namespace {
@@ -49,18 +50,22 @@ class ViewSupervisor {
       TUSK_ASSIGN(auto files, FilesOf(client_.user));
       discovery_.emplace(std::move(files), warehouse_);
     }
-    TUSK_ASSIGN(const std::vector<FoundView> found, discovery_->Find(Clock::System().WallMillis()));
+    TUSK_ASSIGN(std::vector<FoundView> found, discovery_->Find(Clock::System().WallMillis()));
+    std::ranges::sort(found);
     for (auto& [view, supervised] : views_) {
-      if (std::ranges::count(found, view) == 0) StopJob(&supervised);
+      if (!std::ranges::binary_search(found, view)) StopJob(&supervised);
     }
-    std::erase_if(views_, [&found](const auto& entry) { return std::ranges::count(found, entry.first) == 0; });
+    std::erase_if(views_, [&found](const auto& entry) { return !std::ranges::binary_search(found, entry.first); });
     Status failure;
     for (const FoundView& view : found) {
+      TUSK_TRY(RenewLease());
       const Status renewed = RenewStatus(view, &views_[view]);
       // The view has got another owner, which only a full search shows.
       if (renewed.code() == Code::kPermissionDenied) discovery_.reset();
       if (!renewed.ok() && renewed.code() != Code::kNotFound) failure = renewed.WithContext(view.folder);
     }
+    // The lease must not keep up a status that could not be brought up to date.
+    if (!failure.ok()) lease_.Abandon(Clock::System().WallMillis());
     return failure;
   }
 
@@ -83,6 +88,14 @@ class ViewSupervisor {
     return files;
   }
 
+  Status RenewLease() {
+    TUSK_ASSIGN(const auto files, FilesOf(client_.user));
+    const int64_t now_ms = Clock::System().WallMillis();
+    // The gateway's user need not own the warehouse.
+    if (!lease_.Renew(*files, now_ms).ok()) lease_.Abandon(now_ms);
+    return OkStatus();
+  }
+
   void StopJob(Supervised* supervised) {
     if (!supervised->job) return;
     supervised->job->Stop();
@@ -95,9 +108,14 @@ class ViewSupervisor {
     const bool has_news = supervised->job && supervised->job->status() != supervised->published;
     if (!has_news && std::abs(now_ms - supervised->looked_ms) < kStatusRenewalMillis) return OkStatus();
     TUSK_ASSIGN(const auto files, FilesOf(view.owner));
-    TUSK_ASSIGN(const std::optional<ViewStatus> stored, ReadViewStatus(*files, view.folder));
+    TUSK_ASSIGN(const std::optional<ViewStatus> stored,
+                has_news ? statuses_.Read(*files, view.folder, now_ms) : statuses_.Follow(*files, view.folder, now_ms));
     supervised->looked_ms = now_ms;
     if (stored && stored->gateway != gateway_ && !stored->IsExpired(now_ms)) return StopJob(supervised), OkStatus();
+    // The view's owner can no longer read the lease.
+    if (stored && !stored->lease.empty() && stored->lease == lease_.name() && stored->IsExpired(now_ms)) lease_.Abandon(now_ms);
+    const bool is_leased = stored && !lease_.name().empty() && stored->lease == lease_.name();
+    if (supervised->job && !has_news && is_leased) return OkStatus();
     if (!supervised->job) {
       if (!spill_folder_) spill_folder_.emplace();
       if (spill_folder_->path().empty()) return IoError("no folder for temporary files can be made in /tmp");
@@ -108,6 +126,7 @@ class ViewSupervisor {
     ViewStatus status = supervised->published = supervised->job->status();
     status.gateway = gateway_;
     status.renewed_ms = now_ms;
+    status.lease = lease_.name();
     if (status.state == "starting" && !last_end_.empty()) status.error = "the process tusk_sqlviews " + last_end_;
     if (stored && !status.committed_ms) status.committed_ms = stored->committed_ms;
     return WriteViewStatus(*files, view.folder, status);
@@ -119,6 +138,8 @@ class ViewSupervisor {
   // By user. The jobs' threads use it, too.
   std::map<std::string, std::shared_ptr<dfs::FileSystem>> files_;
   std::optional<ViewDiscovery> discovery_;
+  SharedViewLease lease_{warehouse_};
+  ViewStatusReader statuses_{warehouse_};
   std::optional<warehouse::SpillFolder> spill_folder_;
   uint64_t jobs_started_ = 0;
   std::map<FoundView, Supervised> views_;

@@ -23,7 +23,7 @@ bool IsNoView(const Status& status) {
 }  // namespace
 
 Result<std::vector<FoundView>> ViewDiscovery::Find(int64_t now_ms) {
-  Result<std::vector<dfs::FileStatus>> schemas = files_->List(warehouse_);
+  Result<std::vector<dfs::FileStatus>> schemas = schemas_.Get([this] { return files_->List(warehouse_); });
   if (schemas.status().code() == Code::kNotFound) return std::vector<FoundView>();
   if (!schemas.ok()) return schemas.status();
   std::erase_if(*schemas, [](const dfs::FileStatus& schema) {
@@ -34,13 +34,19 @@ Result<std::vector<FoundView>> ViewDiscovery::Find(int64_t now_ms) {
   for (const dfs::FileStatus& schema : *schemas)
     fingerprint += schema.path + " " + std::to_string(schema.modified_ms) + " " + std::to_string(schema.children) + "\n";
   if (fingerprint == fingerprint_ && std::abs(now_ms - searched_ms_) < kFullSearchMillis) return views_;
-  std::vector<FoundView> views;
-  for (const dfs::FileStatus& schema : *schemas) {
-    if (const Status listed = AddViewsOf(schema.path, &views); !listed.ok() && !IsNoView(listed)) return listed;
-  }
+  if (fingerprint != fingerprint_) search_.Invalidate();
+  TUSK_ASSIGN(views_, search_.Get([&] { return Search(*schemas); }));
   fingerprint_ = std::move(fingerprint);
   searched_ms_ = now_ms;
-  return views_ = std::move(views);
+  return views_;
+}
+
+Result<std::vector<FoundView>> ViewDiscovery::Search(const std::vector<dfs::FileStatus>& schemas) const {
+  std::vector<FoundView> views;
+  for (const dfs::FileStatus& schema : schemas) {
+    if (const Status listed = AddViewsOf(schema.path, &views); !listed.ok() && !IsNoView(listed)) return listed;
+  }
+  return views;
 }
 
 Status ViewDiscovery::AddViewsOf(const std::string& schema_folder, std::vector<FoundView>* views) const {

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "common/base/result.h"
+#include "dfs/client/change_watch.h"
 #include "dfs/client/file_system.h"
 #include "sqlgateway/language/dialect/name.h"
 
@@ -28,14 +29,18 @@ class ViewDiscovery {
   ViewDiscovery(std::shared_ptr<dfs::FileSystem> files, std::string warehouse)
       : files_(std::move(files)), warehouse_(std::move(warehouse)) {}
 
-  // This takes one request while no schema changes. Every 30 seconds it looks into all schemas nevertheless.
+  // This takes no request while nothing changes. A change that leaves the names in each schema alone, such as a view's new
+  // owner, shows within 30 seconds.
   Result<std::vector<FoundView>> Find(int64_t now_ms);
 
  private:
+  Result<std::vector<FoundView>> Search(const std::vector<dfs::FileStatus>& schemas) const;
   Status AddViewsOf(const std::string& schema_folder, std::vector<FoundView>* views) const;
 
   const std::shared_ptr<dfs::FileSystem> files_;
   const std::string warehouse_;
+  dfs::Watched<std::vector<dfs::FileStatus>> schemas_;
+  dfs::Watched<std::vector<FoundView>> search_;
   std::string fingerprint_;
   int64_t searched_ms_ = 0;
   std::vector<FoundView> views_;

@@ -28,7 +28,7 @@ constexpr int kQuietConflicts = 3;
 constexpr int kFailuresBeforeRecomputing = 2;
 constexpr std::chrono::seconds kTimeToProveHealth{3};
 constexpr int64_t kBatchesPerCompaction = 8;
-constexpr std::chrono::minutes kDeleteUnusedEvery{1};
+constexpr std::chrono::minutes kDeleteUnusedEvery{1}, kDeleteUnusedWhenIdleEvery{60};
 
 // The query runs with the owner's privileges, so nobody else may be able to put another one into the log.
 Status CheckOnlyOwnerWrites(dfs::FileSystem& files, const FoundView& view) {
@@ -62,7 +62,7 @@ void ViewJob::Stop() {
   const std::lock_guard lock(mutex_);
   is_stopped_ = true;
   if (warehouse_) warehouse_->engine().Interrupt();
-  stop_signal_.notify_all();
+  signal_.notify_all();
 }
 
 ViewStatus ViewJob::status() const {
@@ -72,7 +72,16 @@ ViewStatus ViewJob::status() const {
 
 bool ViewJob::SleepUntil(JobClock::time_point time) {
   std::unique_lock lock(mutex_);
-  return !stop_signal_.wait_until(lock, time, [this] { return is_stopped_; });
+  return !signal_.wait_until(lock, time, [this] { return is_stopped_; });
+}
+
+bool ViewJob::AwaitChange(const dfs::ChangeWatch& watch) {
+  std::unique_lock lock(mutex_);
+  // An error is cleared only by later steps.
+  if (!status_.error.empty()) return true;
+  signal_.wait_until(lock, std::min(delete_unused_at_, step_began_ + dfs::ChangeWatch::kMaxAge),
+                     [&] { return is_stopped_ || !watch.IsCurrent(); });
+  return !is_stopped_;
 }
 
 void ViewJob::Run() {
@@ -134,9 +143,14 @@ Status ViewJob::Maintain() {
   const auto interval = maintainer->is_paused() ? kPausedInterval : std::chrono::milliseconds(maintainer->options().interval_ms);
   const JobClock::time_point opened = JobClock::now();
   JobClock::time_point next_step;
+  dfs::ChangeWatch watch([this] {
+    const std::lock_guard lock(mutex_);
+    signal_.notify_all();
+  });
   do {
     step_began_ = JobClock::now();
-    const Result<bool> committed = maintainer->Step(failed_computations_ >= kFailuresBeforeRecomputing);
+    const Result<bool> committed =
+        watch.Record([&] { return maintainer->Step(failed_computations_ >= kFailuresBeforeRecomputing); });
     if (!committed.ok()) {
       if (maintainer->has_failed_computing() && committed.status().code() != Code::kAborted) ++failed_computations_;
       return committed.status();
@@ -152,7 +166,7 @@ Status ViewJob::Maintain() {
       next_step = std::max(next_step, step_began_ + std::min<JobClock::duration>(
                                                         kPausePerIdleStep * (JobClock::now() - step_began_), kMaxIdlePause));
     Tidy(*maintainer, *committed);
-  } while (SleepUntil(next_step));
+  } while (SleepUntil(next_step) && AwaitChange(watch));
   return OkStatus();
 }
 
@@ -169,9 +183,16 @@ void ViewJob::Report(const Maintainer& maintainer, bool has_committed) {
 }
 
 void ViewJob::Tidy(Maintainer& maintainer, bool has_committed) {
+  const JobClock::time_point now = JobClock::now();
+  if (has_committed) {
+    changed_at_ = now;
+    delete_unused_at_ = std::min(delete_unused_at_, now + kDeleteUnusedEvery);
+  }
   Status tidied = has_committed && maintainer.position().batches % kBatchesPerCompaction == 0 ? maintainer.Compact() : OkStatus();
-  if (tidied.ok() && JobClock::now() >= delete_unused_at_) {
-    delete_unused_at_ = JobClock::now() + kDeleteUnusedEvery;
+  if (tidied.ok() && now >= delete_unused_at_) {
+    // The longer a view has been idle, the less is left to expire.
+    delete_unused_at_ =
+        JobClock::now() + std::clamp<JobClock::duration>(now - changed_at_, kDeleteUnusedEvery, kDeleteUnusedWhenIdleEvery);
     tidied = maintainer.DeleteUnused();
   }
   if (!tidied.ok())

@@ -13,6 +13,7 @@
 #include <string>
 #include <thread>
 
+#include "dfs/client/change_watch.h"
 #include "sqlgateway/views/maintainer.h"
 #include "sqlgateway/views/view_discovery.h"
 #include "sqlgateway/views/view_status.h"
@@ -50,15 +51,20 @@ class ViewJob {
   // Returns false if the job is stopped.
   bool SleepUntil(std::chrono::steady_clock::time_point time);
 
+  // Returns false if the job is stopped.
+  bool AwaitChange(const dfs::ChangeWatch& watch);
+
   const Options options_;
 
   // These belong to the job's thread. The first two count failures in a row.
   int failures_ = 0, failed_computations_ = 0;
   std::chrono::steady_clock::time_point step_began_{}, delete_unused_at_{};
+  // When the view last had a commit, or the job began.
+  std::chrono::steady_clock::time_point changed_at_ = std::chrono::steady_clock::now();
   std::unique_ptr<warehouse::Warehouse> flusher_;
 
   mutable std::mutex mutex_;
-  std::condition_variable stop_signal_;
+  std::condition_variable signal_;
   bool is_stopped_ = false;
   // Only the job's thread replaces it, while it holds the mutex.
   std::unique_ptr<warehouse::Warehouse> warehouse_;

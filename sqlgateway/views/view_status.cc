@@ -36,6 +36,7 @@ std::optional<ViewStatus> ParseViewStatus(const std::string& text) {
                       .renewed_ms = json.at("renewed_ms").as_int64()};
     if (const auto* time = json.as_object().if_contains("committed_ms")) status.committed_ms = time->as_int64();
     if (const auto* time = json.as_object().if_contains("watermark_us")) status.watermark_us = time->as_int64();
+    if (const auto* lease = json.as_object().if_contains("lease")) status.lease = std::string(lease->as_string());
     return status;
   } catch (const std::exception&) {
     return std::nullopt;
@@ -59,6 +60,7 @@ Status WriteViewStatus(dfs::FileSystem& files, const std::string& folder, const 
       {"renewed_ms", status.renewed_ms}};
   if (status.committed_ms) json["committed_ms"] = *status.committed_ms;
   if (status.watermark_us) json["watermark_us"] = *status.watermark_us;
+  if (!status.lease.empty()) json["lease"] = status.lease;
   return files.SetXattr(StatusDirectory(folder), {kViewStatusAttribute, boost::json::serialize(json)}, dfs::XattrWrite::kAny);
 }
 

@@ -1,7 +1,8 @@
 // How the job of a continuous view is doing. It is stored as an attribute of the view's state directory.
 //
-// The status is also a lease: a gateway leaves a view alone while another one renews its status. Correctness does not depend on
-// that, because two jobs cannot commit the same micro-batch.
+// The status is also a lease: a gateway leaves a view alone while another one renews its status, or the shared lease that
+// the status names (view_leases.h). Correctness does not depend on that, because
+// two jobs cannot commit the same micro-batch.
 // Errors: those of the file system. Thread: any.
 #pragma once
 
@@ -22,6 +23,7 @@ struct ViewStatus {
   int64_t batches = 0, recomputations = 0, late_rows = 0;
   std::optional<int64_t> committed_ms{}, watermark_us{};
   int64_t renewed_ms = 0;
+  std::string lease{};
 
   bool operator==(const ViewStatus&) const = default;
   bool IsExpired(int64_t now_ms) const { return renewed_ms < now_ms - kStatusExpiryMillis; }

@@ -68,6 +68,7 @@ PUBLIC_PATHS = (
     "sqlgateway/values/types/type.h",
     "sqlgateway/values/types/uuid_text.h",
     "sqlgateway/views/view_discovery.h",
+    "sqlgateway/views/view_leases.h",
     "sqlgateway/views/view_status.h",
     "sqlgateway/execution/warehouse/",
     "ingest/collect/command.h",

@@ -7,7 +7,6 @@
 #include <string_view>
 
 #include "common/config/config.h"
-#include "common/rpc/client.h"
 #include "common/runtime/worker_pool.h"
 #include "dfs/client/users.h"
 #include "workflow/core/state.h"
@@ -19,7 +18,6 @@ struct ClusterAccess {
   const config::Config& config;
   dfs::Users& users;
   JobLink& jobs;
-  rpc::Client& client;
   WorkerPool& short_work;  // For what takes a few requests.
   WorkerPool& steps;       // It has a thread for each step that may execute.
   std::string programs;    // The directory of this program.

@@ -49,11 +49,10 @@ class SchedulerDaemon {
         users_(ConnectAsUser(config)),
         jobs_(std::move(jobtrackers)),
         loop_("scheduler"),
-        client_(loop_, {}),
         requests_({"flow-requests", 2, 4096}),
         short_work_({"flow-work", 4, kMaxQueuedWork}),
         steps_({"flow-steps", static_cast<size_t>(config.Get(kSchedulerMaxSteps)), kMaxQueuedWork}),
-        cluster_{config, users_, jobs_, client_, short_work_, steps_, std::move(programs)},
+        cluster_{config, users_, jobs_, short_work_, steps_, std::move(programs)},
         watcher_(std::make_unique<InputWatcher>(cluster_)),
         flow_metrics_(&metrics_),
         server_(loop_, {.name = "scheduler"}),
@@ -103,7 +102,6 @@ class SchedulerDaemon {
     requests_.Stop();
     if (group_ != nullptr) group_->Stop();
     watcher_.reset();
-    client_.Stop();
     master_.reset();
     group_.reset();
     loop_.Stop();
@@ -169,7 +167,6 @@ class SchedulerDaemon {
   JobLink jobs_;
   observe::Metrics metrics_;
   LoopThread loop_;
-  rpc::Client client_;
   WorkerPool requests_, short_work_, steps_;
   const ClusterAccess cluster_;
   std::unique_ptr<InputWatcher> watcher_;

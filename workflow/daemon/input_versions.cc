@@ -51,11 +51,11 @@ Result<std::string> DirectoryVersion(dfs::FileSystem& files, const std::string& 
 
 Result<InputState> InspectPath(dfs::FileSystem& files, const Input& input) {
   TUSK_ASSIGN(const std::string path, PathOfWord(files, input.name));
-  if (const auto condition = ConditionOf(input)) return InputState{"", "it needs " + *condition, path};
+  if (const auto condition = ConditionOf(input)) return InputState{"", "it needs " + *condition};
   const auto status = files.Stat(path);
-  if (IsAbsent(status.status())) return InputState{"", input.name + " does not exist", path};
+  if (IsAbsent(status.status())) return InputState{"", input.name + " does not exist"};
   TUSK_TRY(status.status());
-  if (status->under_construction) return InputState{"being written", input.name + " is still being written", path};
+  if (status->under_construction) return InputState{"being written", input.name + " is still being written"};
   if (!status->is_directory && !dfs::PathName(path).starts_with('_')) return InputState{FileVersion(*status)};
   // A flag such as _SUCCESS stands for the data beside it.
   TUSK_ASSIGN(std::string version, DirectoryVersion(files, status->is_directory ? path : std::string(dfs::PathParent(path))));
@@ -103,7 +103,7 @@ Result<InputState> InspectTable(dfs::FileSystem& files, const std::string& wareh
     version = number;
     newest = &(*entries)[i];
   }
-  InputState state{.probe = log + CommitFileName(version + 1)};
+  InputState state;
   if (newest == nullptr) {
     TUSK_ASSIGN(const bool is_other_relation, files.Exists(folder));
     if (is_other_relation)

@@ -17,8 +17,6 @@ struct InputState {
   std::string version{};  // As in Input.
   // What the input lacks, in words. It is empty if a run need not wait for it.
   std::string missing{};
-  // A path that comes into being, or is closed, when the input changes in a way that may end the wait.
-  std::string probe{};
 };
 
 // A table is one of the warehouse. An error, such as missing rights, leaves open whether the input exists.

@@ -5,22 +5,22 @@
 
 #include "common/base/clock.h"
 #include "common/base/try.h"
-#include "coordination/master/master_admin.h"
-#include "dfs/protocol/path.h"
 #include "sqlgateway/values/protocol/settings.h"
 #include "workflow/daemon/input_versions.h"
 
 namespace tusk::flow {
 namespace {
 
-constexpr std::chrono::milliseconds kPollInterval{400};
-// These bound the work of a round, however many runs wait.
-constexpr size_t kStatsPerRound = 50, kChecksPerRound = 3;
-// The inputs of a run are evaluated again after the first time if the namespace has changed, and otherwise after the second.
-constexpr std::chrono::milliseconds kRecheckAfterChange{300}, kRecheckAnyway{60'000};
+constexpr std::chrono::milliseconds kRoundInterval{400}, kRecheckAnyway{60'000};
+// These bound the checks of a round after which their runs still wait, however many runs there are.
+constexpr size_t kChecksAfterChanges = 50, kChecksForTheClock = 3;
 
-// The batched request does not find directories. These names are those of flags and of a table's commits.
-bool MayBeDirectory(const std::string& path) { return !path.ends_with("/_SUCCESS") && !path.ends_with(".json"); }
+Result<InputState> InspectAwaited(dfs::FileSystem& files, const std::string& warehouse, const Input& input) {
+  Result<InputState> state = InspectInput(files, warehouse, input);
+  if (state.ok() || IsPassing(state.status()) || state.status().code() == Code::kInvalidArgument) return state;
+  // Rights may be granted later.
+  return InputState{"", "cannot look at " + input.name + ": " + state.status().message()};
+}
 
 }  // namespace
 
@@ -44,11 +44,11 @@ void InputWatcher::Obey(Order order, std::shared_ptr<RunEvents> events) {
 }
 
 void InputWatcher::Run() {
-  for (Moment next_poll = std::chrono::steady_clock::now();;) {
+  for (Moment next_round = std::chrono::steady_clock::now();;) {
     std::vector<Watch> orders;
     {
       std::unique_lock lock(mutex_);
-      wakeup_.wait_until(lock, next_poll, [this] { return is_stopping_ || !orders_.empty(); });
+      wakeup_.wait_until(lock, next_round, [this] { return is_stopping_ || !orders_.empty(); });
       if (is_stopping_) return;
       orders.swap(orders_);
     }
@@ -60,119 +60,85 @@ void InputWatcher::Run() {
         watches_.erase(found);
       }
     }
-    if (const Moment now = std::chrono::steady_clock::now(); now >= next_poll) {
-      next_poll = now + kPollInterval;
-      Poll();
+    if (const Moment now = std::chrono::steady_clock::now(); now >= next_round) {
+      next_round = now + kRoundInterval;
+      CheckDue();
     }
   }
 }
 
-// A standby's log may lag, so only the active NameNode's answer counts. Without one, anything may have changed.
-bool InputWatcher::HasNamespaceChanged() {
-  const auto files = cluster_.users.Find("");
-  const std::vector<net::Endpoint> namenodes = files.ok() ? (*files)->NameNodes() : std::vector<net::Endpoint>();
-  if (namenodes.empty()) return true;
-  const auto status =
-      coordination::FetchMasterStatus(cluster_.client, namenodes[active_namenode_ % namenodes.size()], kPollInterval);
-  if (!status.ok() || status->role != coordination::MasterRole::kActive) {
-    ++active_namenode_;
-    log_position_ = {};
-    return true;
-  }
-  const std::pair position(status->term, status->applied_index);
-  return std::exchange(log_position_, position) != position;
-}
-
-void InputWatcher::Poll() {
+void InputWatcher::CheckDue() {
   std::erase_if(watches_, [](const auto& entry) { return entry.second.is_over || entry.second.events->has_term_ended(); });
-  if (watches_.empty()) return;
-  ++round_;
-  if (HasNamespaceChanged()) {
-    changed_round_ = round_;
-    LookForFiles();
-  }
-  LookForDirectories();
-  CheckOldest();
-}
-
-void InputWatcher::LookForFiles() {
-  std::map<std::string_view, std::vector<Watch*>> by_owner;
-  for (auto& [key, watch] : watches_) {
-    if (!watch.probe.empty()) by_owner[watch.order.owner].push_back(&watch);
-  }
-  for (const auto& [owner, watches] : by_owner) {
-    std::vector<std::string> paths;
-    paths.reserve(watches.size());
-    for (const Watch* watch : watches) paths.push_back(watch->probe);
-    const auto files = cluster_.users.Find(std::string(owner));
-    const auto found = files.ok() ? (*files)->LocateAll(paths) : files.status();
-    if (!found.ok()) {
-      // The next round then looks again.
-      log_position_ = {};
-      return;
-    }
-    for (size_t i = 0; i < watches.size(); ++i) {
-      if (!(*found)[i].status.path.empty() && !(*found)[i].status.under_construction) Check(*watches[i]);
-    }
-  }
-}
-
-void InputWatcher::LookForDirectories() {
-  std::vector<Watch*> due;
-  for (auto& [key, watch] : watches_) {
-    if (watch.probed_round < changed_round_ && !watch.probe.empty() && MayBeDirectory(watch.probe)) due.push_back(&watch);
-  }
-  const auto end = due.begin() + static_cast<ptrdiff_t>(std::min(due.size(), kStatsPerRound));
-  std::partial_sort(due.begin(), end, due.end(),
-                    [](const Watch* a, const Watch* b) { return a->probed_round < b->probed_round; });
-  for (auto watch = due.begin(); watch != end; ++watch) {
-    const auto files = cluster_.users.Find((*watch)->order.owner);
-    const auto status = files.ok() ? (*files)->Stat((*watch)->probe) : files.status();
-    if (IsPassing(status.status())) return;
-    (*watch)->probed_round = round_;
-    if (status.ok() && !status->under_construction) Check(**watch);
-  }
-}
-
-void InputWatcher::CheckOldest() {
   const Moment now = std::chrono::steady_clock::now();
-  std::vector<Watch*> due;
+  std::vector<Watch*> changed, old;
   for (auto& [key, watch] : watches_) {
-    const bool may_differ = watch.checked_round < changed_round_ || watch.probe.empty();
-    if (now - watch.checked_at >= (may_differ ? kRecheckAfterChange : kRecheckAnyway)) due.push_back(&watch);
+    if (!watch.reads->IsCurrent()) {
+      changed.push_back(&watch);
+    } else if (now - watch.evaluated_at >= kRecheckAnyway) {
+      old.push_back(&watch);
+    }
   }
-  const auto end = due.begin() + static_cast<ptrdiff_t>(std::min(due.size(), kChecksPerRound));
-  std::partial_sort(due.begin(), end, due.end(), [](const Watch* a, const Watch* b) { return a->checked_at < b->checked_at; });
-  for (auto watch = due.begin(); watch != end; ++watch) Check(**watch);
+  for (auto [due, budget] : {std::pair(&changed, kChecksAfterChanges), std::pair(&old, kChecksForTheClock)}) {
+    std::ranges::sort(*due, {}, &Watch::checked_at);
+    for (auto watch = due->begin(); watch != due->end() && budget > 0; ++watch) {
+      Check(**watch);
+      if (!(*watch)->is_over) --budget;
+    }
+  }
 }
 
 void InputWatcher::Check(Watch& watch) {
   if (watch.is_over || is_stopping_ || watch.events->has_term_ended()) return;
-  const Order& order = watch.order;
-  watch.checked_round = watch.probed_round = round_;
   watch.checked_at = std::chrono::steady_clock::now();
+  if (!watch.missing_names.empty() && watch.checked_at - watch.evaluated_at < kRecheckAnyway && LacksTheSame(watch)) return;
+  Evaluate(watch);
+  if (watch.is_over || watch.missing_names.empty() || !LacksTheSame(watch)) watch.reads->Invalidate();
+}
+
+Result<std::vector<Input>> InputWatcher::InputsOf(const Order& order, dfs::FileSystem& files) const {
+  DfsView view(files);
+  return order.flow->Inputs({order.key.flow, order.owner, order.run.get(), Clock::System().WallMillis(), &view});
+}
+
+// Only these reads are watched. An input that is there may change all the time, and its version is costly.
+bool InputWatcher::LacksTheSame(Watch& watch) {
+  const auto files = cluster_.users.Find(watch.order.owner);
+  const auto look = [&] {
+    const Result<std::vector<Input>> inputs = InputsOf(watch.order, **files);
+    if (!inputs.ok()) return false;
+    std::vector<std::string> missing;
+    for (const Input& input : *inputs) {
+      if (!input.required || !watch.missing_names.contains(input.name)) continue;
+      const Result<InputState> state = InspectAwaited(**files, cluster_.config.Get(sql::kWarehouse), input);
+      if (!state.ok()) return false;
+      if (!state->missing.empty()) missing.push_back(state->missing);
+    }
+    return missing == watch.reported;
+  };
+  if (!files.ok() || !watch.reads->Record(look)) return false;
+  return !watch.reads->is_subscribed() || watch.reads->IsCurrent() || watch.reads->Record(look);
+}
+
+void InputWatcher::Evaluate(Watch& watch) {
+  const Order& order = watch.order;
+  watch.evaluated_at = watch.checked_at;
+  watch.missing_names.clear();
   std::vector<Input> inputs;
   std::vector<std::string> missing;
-  std::string probe;
   const Status checked = [&]() -> Status {
     TUSK_ASSIGN(const auto files, cluster_.users.Find(order.owner));
-    DfsView view(*files);
-    TUSK_ASSIGN(inputs, order.flow->Inputs({order.key.flow, order.owner, order.run.get(), Clock::System().WallMillis(), &view}));
+    TUSK_ASSIGN(inputs, InputsOf(order, *files));
     for (Input& input : inputs) {
-      auto state = InspectInput(*files, cluster_.config.Get(sql::kWarehouse), input);
-      if (IsPassing(state.status()) || state.status().code() == Code::kInvalidArgument) return state.status();
-      // Rights may be granted later.
-      if (!state.ok()) state = InputState{"", "cannot look at " + input.name + ": " + state.status().message()};
-      input.version = state->version;
-      if (!input.required || state->missing.empty()) continue;
-      missing.push_back(state->missing);
-      if (probe.empty()) probe = state->probe;
+      TUSK_ASSIGN(const InputState state, InspectAwaited(*files, cluster_.config.Get(sql::kWarehouse), input));
+      input.version = state.version;
+      if (!input.required || state.missing.empty()) continue;
+      missing.push_back(state.missing);
+      watch.missing_names.insert(input.name);
     }
     return OkStatus();
   }();
   // An outage is not reported, because a run must not time out on data that may be there.
-  if (IsPassing(checked)) return watch.probe.clear();
-  watch.probe = std::move(probe);
+  if (IsPassing(checked)) return watch.missing_names.clear();
   watch.is_over = !checked.ok() || missing.empty();
   if (checked.ok() && watch.reported == missing) return;
   watch.reported = missing;

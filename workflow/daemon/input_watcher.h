@@ -1,8 +1,7 @@
 // Checks the inputs of waiting runs, with their owners' rights.
 //
-// The NameNode cannot notify, so this polls, but each round first asks only whether its log has grown. If it has, one request for
-// each owner looks for the path that each run lacks next. A run's inputs are evaluated again when that path appears, and a few runs
-// in each round anyway, because their inputs may depend on the clock.
+// A run's inputs are evaluated again when the NameNode reports a change of those that it lacks, and once a minute anyway,
+// because they may depend on the clock.
 // Thread: it has its own. Watch and Unwatch may be called from any.
 #pragma once
 
@@ -13,10 +12,12 @@
 #include <memory>
 #include <mutex>
 #include <optional>
+#include <set>
 #include <string>
 #include <thread>
 #include <vector>
 
+#include "dfs/client/change_watch.h"
 #include "workflow/daemon/cluster_access.h"
 #include "workflow/daemon/run_events.h"
 
@@ -37,20 +38,18 @@ class InputWatcher {
     Order order{};
     std::shared_ptr<RunEvents> events{};
     std::optional<std::vector<std::string>> reported{};
-    std::string probe{};
-    // The rounds in which the namespace was last seen by a whole check, and by a look at the probe that also finds directories.
-    uint64_t checked_round = 0, probed_round = 0;
-    Moment checked_at{};
+    std::unique_ptr<dfs::ChangeWatch> reads = std::make_unique<dfs::ChangeWatch>();
+    std::set<std::string> missing_names{};
+    Moment checked_at{}, evaluated_at{};
     bool is_over = false;
   };
 
   void Run();
-  bool HasNamespaceChanged();
-  void Poll();
-  void LookForFiles();
-  void LookForDirectories();
-  void CheckOldest();
+  void CheckDue();
   void Check(Watch& watch);
+  bool LacksTheSame(Watch& watch);
+  Result<std::vector<Input>> InputsOf(const Order& order, dfs::FileSystem& files) const;
+  void Evaluate(Watch& watch);
 
   const ClusterAccess& cluster_;
   std::mutex mutex_;
@@ -60,9 +59,6 @@ class InputWatcher {
 
   // These belong to the thread.
   std::map<RunKey, Watch> watches_;
-  uint64_t round_ = 1, changed_round_ = 0;
-  size_t active_namenode_ = 0;
-  std::pair<uint64_t, uint64_t> log_position_;
   std::thread thread_;
 };
 

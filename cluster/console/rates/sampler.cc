@@ -67,11 +67,12 @@ Status Sampler::AddViewReadings(std::vector<Reading>* readings) {
     options.timeout = options.first_contact = kSamplerDfsPatience;
     TUSK_ASSIGN(files_, dfs::FileSystem::Connect(std::move(options)));
     views_.emplace(files_, config_.Get(sql::kWarehouse));
+    statuses_.emplace(config_.Get(sql::kWarehouse));
   }
   const int64_t now_ms = Clock::System().WallMillis();
   TUSK_ASSIGN(const std::vector<sql::views::FoundView> found, views_->Find(now_ms));
   for (const sql::views::FoundView& view : found) {
-    const auto read = sql::views::ReadViewStatus(*files_, view.folder);
+    const auto read = statuses_->Follow(*files_, view.folder, now_ms);
     if (IsRetryable(read.status().code()) || read.status().code() == Code::kDeadlineExceeded) return read.status();
     if (!read.ok() || !*read || (*read)->IsExpired(now_ms) || view.owner.empty()) continue;
     const sql::views::ViewStatus& status = **read;

@@ -11,6 +11,7 @@
 #include "cluster/console/rates/rate_history.h"
 #include "common/config/config.h"
 #include "sqlgateway/views/view_discovery.h"
+#include "sqlgateway/views/view_leases.h"
 
 namespace tusk::console {
 
@@ -30,6 +31,7 @@ class Sampler {
   RateHistory& history_;
   std::shared_ptr<dfs::FileSystem> files_;
   std::optional<sql::views::ViewDiscovery> views_;
+  std::optional<sql::views::ViewStatusReader> statuses_;
   std::jthread thread_;
 };
 

@@ -103,7 +103,8 @@ Status Follower::Follow() {
 Result<std::optional<sql::subscriptions::Hold>> Follower::CurrentHold() {
   // A hold is for a position of all tables.
   if (postponed_since_) return std::optional<sql::subscriptions::Hold>();
-  TUSK_ASSIGN(auto hold, sql::subscriptions::ReadHold(with_.warehouse.catalog().files(), with_.directory));
+  TUSK_ASSIGN(auto hold,
+              hold_.Get([this] { return sql::subscriptions::ReadHold(with_.warehouse.catalog().files(), with_.directory); }));
   if (hold && hold->expires_ms < Clock::System().WallMillis()) hold.reset();
   return hold;
 }

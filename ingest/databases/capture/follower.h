@@ -13,6 +13,7 @@
 #include <string>
 #include <vector>
 
+#include "dfs/client/change_watch.h"
 #include "ingest/databases/capture/background_copy.h"
 #include "ingest/databases/capture/batch.h"
 #include "ingest/databases/capture/job_control.h"
@@ -81,6 +82,7 @@ class Follower {
   bool is_started_ = false, is_lost_ = false, is_reset_ = false;
   // A source may deliver only the changes of the tables that it has last listed, so no listing may be older than a copy.
   bool is_listing_current_ = false;
+  dfs::Watched<std::optional<sql::subscriptions::Hold>> hold_;
   std::string hold_token_, hold_state_;
   Time next_commit_{}, next_measurement_{}, next_vacuum_{};
   std::optional<Time> stepped_at_;

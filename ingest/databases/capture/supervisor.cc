@@ -19,7 +19,8 @@ Status Supervisor::Supervise() {
   if (!files_) {
     TUSK_ASSIGN(files_, dfs::FileSystem::Connect(options_.client));
   }
-  TUSK_ASSIGN(std::vector<Subscription> enabled, sql::remote::ListSubscriptions(*files_, options_.warehouse));
+  TUSK_ASSIGN(std::vector<Subscription> enabled,
+              listing_.Get([this] { return sql::remote::ListSubscriptions(*files_, options_.warehouse); }));
   std::erase_if(enabled, [](const Subscription& subscription) { return !subscription.enabled; });
   for (auto& [id, supervised] : supervised_) {
     if (supervised.job && std::ranges::count(enabled, supervised.job->subscription()) == 0) StopJob(&supervised);

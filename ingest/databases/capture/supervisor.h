@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "dfs/client/change_watch.h"
 #include "ingest/databases/capture/job.h"
 #include "sqlgateway/execution/warehouse/spill_folder.h"
 
@@ -44,6 +45,7 @@ class Supervisor {
   const Options options_;
   const sql::warehouse::SpillFolder spill_folder_;
   std::shared_ptr<dfs::FileSystem> files_;
+  dfs::Watched<std::vector<sql::remote::Subscription>> listing_;
   uint64_t jobs_started_ = 0;
   // By the id of the subscription.
   std::map<std::string, Supervised> supervised_;

@@ -36,7 +36,12 @@ Status AddDescendants(dfs::FileSystem& files, std::vector<dfs::FileStatus>* foun
 }  // namespace
 
 Result<std::vector<dfs::FileStatus>> FileTree::List() {
-  ++listings_;
+  return listing_.Get([this] { return ListAgain(); });
+}
+
+Result<std::vector<dfs::FileStatus>> FileTree::ListAgain() {
+  // The next two listings are then whole, which is what the watch needs.
+  if (++listings_ % kListingsBetweenRefreshes == 0) leaves_.clear();
   Walk walk;
   const auto literal = files_.List(location_);
   if (literal.ok()) {
@@ -115,8 +120,9 @@ Status FileTree::AddDirectory(const dfs::FileStatus& directory, Walk* walk) {
   const bool is_unchanged = known != leaves_.end() && known->second.modified_ms == directory.modified_ms &&
                             known->second.children == directory.children &&
                             (known->second.files.empty() || known->second.files.front().path.starts_with(directory.path + "/"));
-  Leaf leaf{directory.modified_ms, directory.children, is_unchanged, listings_};
-  if (is_unchanged && known->second.is_settled && listings_ - known->second.listing < kListingsBetweenRefreshes) {
+  Leaf leaf{directory.modified_ms, directory.children, is_unchanged};
+  if (is_unchanged && known->second.is_settled) {
+    dfs::ReadSet::MarkIncomplete();
     leaf = std::move(known->second);
     leaves_.erase(known);
   } else {

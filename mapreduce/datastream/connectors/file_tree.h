@@ -1,4 +1,5 @@
-// Lists the files below a directory of the DFS, or below whatever matches a pattern, several times a second.
+// Lists the files below a directory of the DFS, or below whatever matches a pattern, several times a second. While the
+// NameNode reports no change, that takes no request.
 //
 // Names that begin with `_` or `.` and unfinished copies are left out, as for jobs. In a large tree, a directory without
 // subdirectories or open files is listed again only when its modification time changes, or every few seconds.
@@ -12,6 +13,7 @@
 #include <string>
 #include <vector>
 
+#include "dfs/client/change_watch.h"
 #include "dfs/client/file_system.h"
 
 namespace tusk::stream {
@@ -22,7 +24,10 @@ class FileTree {
 
   Result<std::vector<dfs::FileStatus>> List();
   // Makes the next List ask for every directory.
-  void ForgetDirectories() { leaves_.clear(); }
+  void ForgetDirectories() {
+    leaves_.clear();
+    listing_.Invalidate();
+  }
 
  private:
   struct Leaf {
@@ -30,7 +35,6 @@ class FileTree {
     uint32_t children = 0;
     // A change in the same millisecond as the last one would go unnoticed, so the directory must have been listed twice.
     bool is_settled = false;
-    uint64_t listing = 0;
     std::vector<dfs::FileStatus> files{};
   };
   struct Walk {
@@ -38,6 +42,7 @@ class FileTree {
     std::set<uint64_t> visited{};
     std::map<uint64_t, Leaf> leaves{};
   };
+  Result<std::vector<dfs::FileStatus>> ListAgain();
   Result<std::vector<dfs::FileStatus>> Match(const std::string& pattern);
   Status Add(const dfs::FileStatus& entry, Walk* walk);
   Status AddDirectory(const dfs::FileStatus& directory, Walk* walk);
@@ -46,6 +51,7 @@ class FileTree {
   const std::string location_;
   std::map<uint64_t, Leaf> leaves_;
   uint64_t listings_ = 0;
+  dfs::Watched<std::vector<dfs::FileStatus>> listing_;
 };
 
 }  // namespace tusk::stream

@@ -70,13 +70,14 @@ Status RunBatches(Driver* driver, const ServeOptions& options, StopSignal* stop_
   uint64_t records = ReadLimits{}.records, splits = 0;
   SteadyClock::time_point report_at{}, look_at{};
   MissingRecordsWarning warning;
+  dfs::ChangeWatch state_files;
   while (!stop_signal->Stop()) {
     const auto begin = SteadyClock::now();
     const bool report = begin >= report_at;
     if (report) report_at = begin + kBetweenReports;
-    if (begin >= look_at) {
+    if (begin >= look_at && !state_files.IsCurrent()) {
       look_at = begin + kBetweenSizes;
-      control->SetStateBytes(StateBytes(*options.member.file_system, options.folder));
+      control->SetStateBytes(state_files.Record([&] { return StateBytes(*options.member.file_system, options.folder); }));
     }
     control->OnBatchBegin();
     TUSK_ASSIGN(const DriverStep step,

@@ -1,14 +1,16 @@
-// Polls the marker files that tell a stream to stop, or say that it has ended. It checks them at most once a second.
+// Watches the marker files that tell a stream to stop, or say that it has ended. It checks them at most once a second.
 //
 // Thread: one.
 #pragma once
 
+#include <algorithm>
 #include <chrono>
 #include <functional>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "dfs/client/change_watch.h"
 #include "dfs/client/file_system.h"
 
 namespace tusk::stream {
@@ -23,12 +25,14 @@ class StopSignal {
   bool Given() {
     constexpr std::chrono::seconds kBetweenLooks{1};
     const auto now = std::chrono::steady_clock::now();
-    if (given_ || now < look_at_) return given_;
+    if (given_ || now < look_at_ || watch_.IsCurrent()) return given_;
     look_at_ = now + kBetweenLooks;
-    for (const std::string& path : paths_) {
-      const auto exists = files_.Exists(path);
-      given_ = given_ || (exists.ok() && *exists);
-    }
+    given_ = watch_.Record([this] {
+      return std::ranges::any_of(paths_, [this](const std::string& path) {
+        const auto exists = files_.Exists(path);
+        return exists.ok() && *exists;
+      });
+    });
     return given_;
   }
   bool Stop() { return killed() || Given(); }
@@ -38,6 +42,7 @@ class StopSignal {
   const std::vector<std::string> paths_;
   const std::function<bool()> killed_;
   std::chrono::steady_clock::time_point look_at_{};
+  dfs::ChangeWatch watch_;
   bool given_ = false;
 };
 

@@ -12,14 +12,14 @@ FailingViewFinder::FailingViewFinder(std::string warehouse, observe::Metrics& me
     : warehouse_(std::move(warehouse)),
       gauge_(metrics.Gauge("tusk_sql_failing_views", "Continuous views that fail, or that no gateway maintains.")) {}
 
-Result<std::vector<FailingView>> FailingViewFinder::operator()(const std::shared_ptr<dfs::FileSystem>& files) {
+Result<std::vector<FailingView>> FailingViewFinder::Find(const std::shared_ptr<dfs::FileSystem>& files) {
   if (!discovery_) discovery_.emplace(files, warehouse_);
   const int64_t now_ms = Clock::System().WallMillis();
   TUSK_ASSIGN(const std::vector<views::FoundView> found, discovery_->Find(now_ms));
   std::vector<FailingView> failing;
   std::set<uint64_t> silent;
   for (const views::FoundView& view : found) {
-    TUSK_ASSIGN(const std::optional<views::ViewStatus> status, views::ReadViewStatus(*files, view.folder));
+    TUSK_ASSIGN(const std::optional<views::ViewStatus> status, statuses_.Follow(*files, view.folder, now_ms));
     const std::string name = view.name.schema + "." + view.name.name;
     if (!status || status->IsExpired(now_ms)) {
       silent.insert(view.inode);

@@ -11,6 +11,7 @@
 
 #include "common/observe/metrics.h"
 #include "sqlgateway/views/view_discovery.h"
+#include "sqlgateway/views/view_leases.h"
 
 namespace tusk::sql::gateway {
 
@@ -22,12 +23,13 @@ class FailingViewFinder {
  public:
   FailingViewFinder(std::string warehouse, observe::Metrics& metrics);
 
-  Result<std::vector<FailingView>> operator()(const std::shared_ptr<dfs::FileSystem>& files);
+  Result<std::vector<FailingView>> Find(const std::shared_ptr<dfs::FileSystem>& files);
 
  private:
   const std::string warehouse_;
   observe::Gauge& gauge_;
   std::optional<views::ViewDiscovery> discovery_;
+  views::ViewStatusReader statuses_{warehouse_};
   // The views that had no current status the last time. A job gets one round to start.
   std::set<uint64_t> silent_;
 };

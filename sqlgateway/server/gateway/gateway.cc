@@ -72,20 +72,23 @@ Workers::Options WorkerOptions(const config::Config& config, const std::string& 
 
 struct HasContinuousViews {
   std::string warehouse;
-  std::optional<views::ViewDiscovery> discovery{};
+  std::shared_ptr<views::ViewDiscovery> discovery{};
 
   Result<bool> operator()(const std::shared_ptr<dfs::FileSystem>& files) {
-    if (!discovery) discovery.emplace(files, warehouse);
+    if (!discovery) discovery = std::make_shared<views::ViewDiscovery>(files, warehouse);
     TUSK_ASSIGN(const std::vector<views::FoundView> found, discovery->Find(Clock::System().WallMillis()));
     return !found.empty();
   }
 };
 
 struct HasEnabledSubscriptions {
+  using Listing = dfs::Watched<std::vector<remote::Subscription>>;
   std::string warehouse;
+  std::shared_ptr<Listing> listing = std::make_shared<Listing>();
 
   Result<bool> operator()(const std::shared_ptr<dfs::FileSystem>& files) const {
-    TUSK_ASSIGN(const std::vector<remote::Subscription> found, remote::ListSubscriptions(*files, warehouse));
+    TUSK_ASSIGN(const std::vector<remote::Subscription> found,
+                listing->Get([&] { return remote::ListSubscriptions(*files, warehouse); }));
     return std::ranges::any_of(found, &remote::Subscription::enabled);
   }
 };
@@ -221,7 +224,8 @@ Status Gateway::Impl::Open() {
   // A program that starts a gateway with workers of its own need not have the settings of the DFS.
   if (config.Has(dfs::kNameNodeAddress)) {
     TUSK_ASSIGN(dfs::ClientOptions monitor_client, dfs::ClientOptions::FromConfig(config));
-    view_monitor.emplace(monitor_client, FailingViewFinder(config.Get(kWarehouse), metrics));
+    view_monitor.emplace(monitor_client, std::bind_front(&FailingViewFinder::Find,
+                                                         std::make_shared<FailingViewFinder>(config.Get(kWarehouse), metrics)));
     subscription_monitor.emplace(std::move(monitor_client), config.Get(kWarehouse), metrics);
   }
   AddPages();

@@ -6,6 +6,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "dfs/client/read_set.h"
 #include "dfs/protocol/glob.h"
 #include "mapreduce/distcp/parallel.h"
 #include "sqlgateway/values/protocol/sql_error.h"
@@ -156,7 +157,9 @@ class FileLister {
     std::vector<Directory> batch(first, pending_.end());
     pending_.erase(first, pending_.end());
     const size_t threads = std::min(kListingThreads, batch.size() / kDirectoriesPerThread);
+    dfs::ReadSet* const reads = dfs::ReadSet::Current();
     TUSK_TRY(mr::distcp::ParallelFor(batch.size(), threads, [&](size_t index) -> Status {
+      const dfs::ReadSet::Scope recorded(reads);
       TUSK_ASSIGN(batch[index].entries, List(batch[index].path, batch[index].depth));
       return OkStatus();
     }));

@@ -15,7 +15,8 @@ SubscriptionMonitor::SubscriptionMonitor(dfs::ClientOptions client, std::string 
 }
 
 Result<std::vector<SubscriptionHealth>> SubscriptionMonitor::ReadAll(dfs::FileSystem& files) {
-  TUSK_ASSIGN(const std::vector<remote::Subscription> subscriptions, remote::ListSubscriptions(files, warehouse_));
+  TUSK_ASSIGN(const std::vector<remote::Subscription> subscriptions,
+              listing_.Get([&] { return remote::ListSubscriptions(files, warehouse_); }));
   std::vector<SubscriptionHealth> all;
   for (const remote::Subscription& one : subscriptions) {
     TUSK_ASSIGN(const auto status, ReadStatus(files, remote::SubscriptionFolder(warehouse_, one)));

@@ -7,7 +7,9 @@
 #include <optional>
 
 #include "common/observe/metrics.h"
+#include "dfs/client/change_watch.h"
 #include "dfs/client/poller.h"
+#include "sqlgateway/storage/remote/subscription.h"
 #include "sqlgateway/storage/subscriptions/health.h"
 
 namespace tusk::sql::subscriptions {
@@ -24,6 +26,7 @@ class SubscriptionMonitor {
 
   const std::string warehouse_;
   observe::Metrics& metrics_;
+  dfs::Watched<std::vector<remote::Subscription>> listing_;
   std::optional<dfs::Poller<std::vector<SubscriptionHealth>>> poller_;
 };
 

@@ -65,6 +65,9 @@ Status RestoreViewLabel(Work& work, const dialect::Name& name, const std::string
   if (!dumped.ok() || !std::ranges::equal(dumped->columns, definition.columns, {}, kName, kName))
     return LabelDoesNotFit(name.name);
   definition.options = dumped->options;
+  std::erase_if(definition.options, [](const auto& option) { return option.first != kHiveViewOption; });
+  SetHiveProperties(HivePropertiesOf(*dumped), &definition);
+  definition.options.emplace_back(catalog::kReadsAsUserOption, "true");
   definition.columns = dumped->columns;
   ReplaceDefinition(work, view, definition);
   return OkStatus();

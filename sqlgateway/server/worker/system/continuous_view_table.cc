@@ -5,6 +5,7 @@
 #include "common/base/utf8.h"
 #include "sqlgateway/execution/warehouse/user_objects.h"
 #include "sqlgateway/server/worker/system/catalog_registry.h"
+#include "sqlgateway/views/view_leases.h"
 #include "sqlgateway/views/view_options.h"
 #include "sqlgateway/views/view_status.h"
 
@@ -21,15 +22,17 @@ std::string AsciiUnlessUtf8(std::string error) {
 
 CatalogRows ContinuousViewRows(SystemCatalog& catalog, const engine::VirtualScan&) {
   CatalogRows rows;
+  views::ViewStatusReader statuses(catalog.catalog().warehouse());
   for (const warehouse::DependentTable& table : warehouse::DependentTables(catalog.names())) {
     if (const auto options = views::ViewOptionsOf(table.snapshot->metadata); options.ok() && !*options) continue;
     const catalog::Relation& view = table.relation;
     Cells& row = rows.emplace_back(MakeRow(view.schema, view.name, view.owner));
     // Only the owner and the superuser can read the status, because an error may show rows of the inputs.
-    const auto stored = views::ReadViewStatus(catalog.catalog().files(), view.folder);
+    const int64_t now_ms = Clock::System().WallMillis();
+    const auto stored = statuses.Read(catalog.catalog().files(), view.folder, now_ms);
     if (stored.ok()) {
       views::ViewStatus status = stored->value_or(views::ViewStatus());
-      if (*stored && status.IsExpired(Clock::System().WallMillis())) status.state = "stopped";
+      if (*stored && status.IsExpired(now_ms)) status.state = "stopped";
       const Cells cells =
           MakeRow(status.state, UnlessEmpty(AsciiUnlessUtf8(status.error)), UnlessEmpty(status.gateway), status.batches,
                   status.recomputations, status.late_rows, status.committed_ms, status.watermark_us);
