@@ -46,6 +46,8 @@ struct UsageText {
   Status (*check)(const Context& arguments) = nullptr;
   // After the job succeeded: the exit code, for jobs that check something. Reads the output.
   Result<int> (*finish)(dfs::FileSystem& fs, const std::string& output) = nullptr;
+  // If it is set, the default is a reducer for so many bytes of input, but no more than the cluster runs at once.
+  uint64_t bytes_per_reducer = 0;
 
   // IN1, IN2 ... for the first positional, IN.
   void NameInputs(size_t count) {

@@ -16,6 +16,7 @@ struct TeraSort {
     UsageText usage;
     usage.summary = "Sorts records of the sort benchmark (teragen) by key over all parts.";
     usage.output_replication = 1;  // as Hadoop's: the input is still there
+    usage.bytes_per_reducer = 256 << 20;
     return usage;
   }
 };

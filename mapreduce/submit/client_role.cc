@@ -248,7 +248,18 @@ class Session {
     }
   }
 
+  Result<uint32_t> ReduceSlots() {
+    TUSK_ASSIGN(const std::vector<TrackerStatus> trackers, jobs_->Trackers());
+    uint32_t slots = 0;
+    for (const TrackerStatus& tracker : trackers) slots += tracker.alive && !tracker.set_aside ? tracker.reduce_slots : 0;
+    return slots;
+  }
+
   Result<JobStatus> RunJob(const JobProgram& program, const StageInput& input) {
+    // Scripts for Hadoop expect its default of one reducer.
+    if (parts_.usage.bytes_per_reducer > 0 && flags_.line.reducers == 0 && !flags_.local && !WantsHadoopReport()) {
+      TUSK_ASSIGN(flags_.line.reduce_slots, ReduceSlots());
+    }
     TUSK_ASSIGN(const auto job, PlanJob(program, parts_.usage, flags_.line, input, *fs_));
     TUSK_ASSIGN(const JobStatus status, flags_.local ? RunHere(job) : Submit(job));
     if (flags_.json) {

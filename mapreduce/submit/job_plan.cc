@@ -157,6 +157,12 @@ Result<JobDescription> PlanJob(const JobProgram& program, const UsageText& usage
       job.splits.push_back(std::move(split));
     }
   }
+  if (usage.bytes_per_reducer > 0 && line.reducers == 0 && traits.reducers == 0 && !traits.map_only) {
+    uint64_t bytes = 0;
+    for (const InputSplit& split : job.splits) bytes += split.length;
+    job.reducers =
+        std::max(job.reducers, static_cast<uint32_t>(std::min<uint64_t>(bytes / usage.bytes_per_reducer, line.reduce_slots)));
+  }
   if (traits.total_order) {
     TUSK_ASSIGN(job.boundaries, SampleBoundaries(program, fs, job));
   }

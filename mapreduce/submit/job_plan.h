@@ -16,6 +16,7 @@ namespace tusk::mr {
 struct CommandLine {
   std::map<std::string, std::string> values;  // positionals and options of the job by name
   uint32_t reducers = 0;                      // 0: the job's own number
+  uint32_t reduce_slots = 0;                  // of the cluster, for UsageText::bytes_per_reducer; 0: that does not apply
   int replication = 0;                        // 0: the job's own
   bool combine = true;
   uint64_t skip_bad_records = 0;  // of each map

@@ -239,6 +239,23 @@ struct CountAll {
   void Map(std::string_view line, Out<std::string_view, uint64_t>& out) { out(line, 1); }
 };
 
+TEST(Reducers, FollowTheInputUpToTheSlotsUnlessTheyAreGiven) {
+  LocalJob local;
+  local.fs->Put("/in", "a\nb\nc\nd\n");
+  const auto planned = [&](uint64_t bytes_per_reducer, uint32_t slots, uint32_t given) {
+    CommandLine line;
+    line.reducers = given;
+    line.reduce_slots = slots;
+    return PlanJob(JobProgramOf<SortedOut>(), {.bytes_per_reducer = bytes_per_reducer}, line, {{"/in"}, "/out"}, *local.fs)
+        ->reducers;
+  };
+  EXPECT_EQ(planned(2, 9, 0), 4u);
+  EXPECT_EQ(planned(2, 3, 0), 3u);
+  EXPECT_EQ(planned(2, 9, 2), 2u);
+  EXPECT_EQ(planned(2, 0, 0), 1u);
+  EXPECT_EQ(planned(99, 9, 0), 1u);
+}
+
 TEST(NamedOutput, IsNotReadByTheNextStage) {
   LocalJob local;
   local.fs->Put("/in", "b\n#1\nb\nc\n");
