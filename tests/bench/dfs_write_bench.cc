@@ -1,6 +1,6 @@
 // How fast one client writes a large file with three replicas to a running cluster.
 //
-// usage: TUSK_CONF=... dfs_write_bench [--megabytes N] [--runs N] [--relaxed] [--replication N]
+// usage: TUSK_CONF=... dfs_write_bench [--megabytes N] [--runs N] [--relaxed] [--replication N] [--sync-bytes N]
 // Prints the seconds of each run, the median as MB/s last. Beside it: pipeline_limit, in the same run.
 #include <algorithm>
 #include <chrono>
@@ -23,6 +23,7 @@ struct Plan {
   int runs = 5;
   bool relaxed = false;
   uint16_t replication = 3;
+  uint64_t sync_bytes = 0;
 };
 
 Status Run(const Plan& plan) {
@@ -33,7 +34,7 @@ Status Run(const Plan& plan) {
   TUSK_ASSIGN(const auto fs, dfs::FileSystem::Connect(options));
   const std::string root = "/bench-write-" + std::to_string(SecureRandom64());
   TUSK_TRY(fs->Mkdirs(root));
-  const std::vector<std::byte> source(4 << 20, std::byte{0x5A});
+  const std::vector<std::byte> source(plan.sync_bytes > 0 ? plan.sync_bytes : 4 << 20, std::byte{0x5A});
   std::vector<double> seconds;
   for (int run = 0; run < plan.runs; ++run) {
     const std::string path = root + "/file";
@@ -46,6 +47,7 @@ Status Run(const Plan& plan) {
     for (uint64_t left = plan.megabytes << 20; left > 0;) {
       const size_t n = std::min<uint64_t>(left, source.size());
       TUSK_TRY(out->Write(std::span(source).first(n)));
+      if (plan.sync_bytes > 0) TUSK_TRY(out->Sync());
       left -= n;
     }
     TUSK_TRY(out->Close());
@@ -68,6 +70,7 @@ int main(int argc, char** argv) {
   line.Add("--megabytes", plan.megabytes, "Size of the file in MiB");
   line.Add("--runs", plan.runs, "How many");
   line.Add("--replication", plan.replication, "Replicas");
+  line.Add("--sync-bytes", plan.sync_bytes, "Sync after every so many bytes, as a log does");
   line.Add("--relaxed", plan.relaxed, "Close does not wait for the disks");
   if (const auto code = line.Parse(argc, argv)) return *code;
   tusk::observe::InitLogging({.component = "dfs_write_bench"});

@@ -29,12 +29,16 @@ def configuration_for(cluster: LocalCluster) -> Path:
 
 
 @contextmanager
-def real_hbase(*jvm_options: str) -> Iterator[tuple[Path, int]]:
-    """Runs a master, a region server and ZooKeeper in one process, on local files. Yields its clients' configuration and the process ID."""
+def real_hbase(*jvm_options: str, hdfs: str = "") -> Iterator[tuple[Path, int]]:
+    """Runs a master, a region server and ZooKeeper in one process, and yields its clients' configuration and the process ID.
+
+    It uses local files, or else the URL `hdfs`, on which it syncs its log.
+    """
     with tempfile.TemporaryDirectory(prefix="tusk-hbase-") as directory:
         configuration, log = write_configuration(Path(directory, "conf"), {}, "INFO"), Path(directory, "hbase.log")
         write_site(configuration / "hbase-site.xml", {
-            "hbase.rootdir": f"file://{directory}/data", "hbase.tmp.dir": f"{directory}/tmp", "hbase.unsafe.stream.capability.enforce": "false",
+            "hbase.rootdir": f"{hdfs}/hbase" if hdfs else f"file://{directory}/data", "hbase.wal.hsync": str(bool(hdfs)).lower(),
+            "hbase.tmp.dir": f"{directory}/tmp", "hbase.unsafe.stream.capability.enforce": "false",
             "hbase.zookeeper.quorum": "127.0.0.1", "hbase.zookeeper.property.clientPort": free_address().split(":")[1],
             "hbase.master.hostname": "localhost", "hbase.unsafe.regionserver.hostname": "localhost", "hbase.master.ipc.address": "127.0.0.1",
             "hbase.regionserver.ipc.address": "127.0.0.1", "hbase.master.info.port": -1, "hbase.regionserver.info.port": -1,

@@ -15,6 +15,7 @@ from pathlib import Path
 
 import apache_hbase
 import maven
+from apache_hadoop import RealHdfs
 from local_cluster import BIN, LocalCluster, set_flags
 from waiting import wait_until
 
@@ -62,7 +63,7 @@ class Contestant:
     def processor_seconds(self) -> Counter[str]:
         seconds: Counter[str] = Counter()
         for pid, role in {self.client.pid: "client", **self.roles}.items():
-            compiling = compiler_seconds(pid) if role == "hbase" else 0
+            compiling = compiler_seconds(pid) if role in ("hbase", "hdfs") else 0
             seconds.update({role: stat_seconds(Path(f"/proc/{pid}/stat")) - compiling, "compiler": compiling})
         return seconds
 
@@ -144,9 +145,15 @@ def tusk_with_java_client(subnet: str, servers: int) -> Iterator[Contestant]:
 
 
 @contextmanager
-def hbase() -> Iterator[Contestant]:
-    """Its log is never synced, and its block cache gets 40 % of the heap."""
+def hbase(hdfs: RealHdfs | None = None) -> Iterator[Contestant]:
+    """Its log is synced only on an HDFS, and its block cache gets 40 % of the heap."""
     heap = [f"-Xm{bound}{CACHE_MIB * 5 // 2}m" for bound in "sx"]
-    with (apache_hbase.real_hbase("-XX:+UseParallelGC", "-XX:-UseDynamicNumberOfCompilerThreads", *heap) as (configuration, pid),
+    with (apache_hbase.real_hbase("-XX:+UseParallelGC", "-XX:-UseDynamicNumberOfCompilerThreads", *heap, hdfs=hdfs.url if hdfs else "") as (configuration, pid),
           running(java_load(configuration)) as client):
-        yield Contestant(client, {pid: "hbase"})
+        yield Contestant(client, {pid: "hbase"} | {daemon.pid: "hdfs" for daemon in (hdfs.daemons.values() if hdfs else ())})
+
+
+@contextmanager
+def synced_hbase() -> Iterator[Contestant]:
+    with RealHdfs(quick_start=False) as hdfs, hbase(hdfs) as contestant:
+        yield contestant
