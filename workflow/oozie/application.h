@@ -23,6 +23,8 @@ inline constexpr std::string_view kFormat = "oozie";
 inline constexpr const char* kAuthoritiesEntry = ":authorities";
 // This is the value of the setting scheduler.oozie_commands.
 inline constexpr const char* kCommandsEntry = ":commands";
+// Without this entry, wf:appPath() is always a directory. Flows that earlier releases have stored rely on that.
+inline constexpr const char* kAppPathAsGivenEntry = ":app_path_as_given";
 
 class Application {
  public:

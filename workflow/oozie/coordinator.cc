@@ -259,6 +259,8 @@ Result<std::vector<std::string>> Coordinator::Outputs(const RunContext& context)
     TUSK_ASSIGN(const Instances instances, InstancesOf(event, *application_, ScopeOf(&context), *series_.zone, context));
     if (instances.were_searched) return event.element.Refuse("coord:latest and coord:future are not allowed in <data-out>");
     for (const std::string& uri : instances.uris) {
+      // Such a dataset only formats a date for the workflow, so there is nothing to clean up.
+      if (uri.find('/') == uri.npos) continue;
       TUSK_ASSIGN(std::string path, application_->PathOf(uri));
       if (event.element.Attribute("nocleanup") != "true") paths.push_back(std::move(path));
     }

@@ -120,6 +120,7 @@ Result<LoadedJob> LoadBundle(const FlowSource& source, const Application::Fetch&
 Result<LoadedJob> Load(FlowSource source, const Application::Fetch& fetch, const std::string& user, const config::Config& config,
                        std::ostream& notes) {
   source.format = kFormat;
+  source.files[kAppPathAsGivenEntry] = "";
   source.files[kCommandsEntry] = config.Get(kOozieCommands);
   if (config.Has(mr::kJavaClassPath) && !config.Get(mr::kJavaClassPath).empty())
     source.files[kCommandsEntry] += std::string(",") + kOwnJava + "=yes";
@@ -164,11 +165,14 @@ local::path PropertiesBeside(const local::path& file, std::string_view xml) {
   return all.size() == 1 ? all[0] : local::path();
 }
 
-// Returns the local file that has the most of the last names of a DFS path, below `directory` or its parent.
+// Returns the local file that has the most of the last names of a DFS path, below `directory` or one of its ancestors.
+// Below an ancestor, at least two names must match.
 std::optional<local::path> FindNear(const local::path& directory, const std::string& path) {
   if (path.starts_with(directory.string() + "/")) return IsLocalFile(path) ? std::optional(local::path(path)) : std::nullopt;
+  std::vector<local::path> bases{directory, directory.parent_path()};
+  while (bases.back().parent_path().has_relative_path()) bases.push_back(bases.back().parent_path());
   for (size_t slash = path.find('/'); slash != path.npos; slash = path.find('/', slash + 1)) {
-    for (const local::path& base : {directory, directory.parent_path()}) {
+    for (const local::path& base : bases) {
       const local::path candidate = base / path.substr(slash + 1);
       if (IsLocalFile(candidate) && (base == directory || path.find('/', slash + 1) != path.npos)) return candidate;
     }

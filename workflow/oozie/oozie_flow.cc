@@ -6,6 +6,7 @@
 #include "common/base/try.h"
 #include "common/text/ascii.h"
 #include "workflow/oozie/actions.h"
+#include "workflow/oozie/bundle.h"
 #include "workflow/oozie/coordinator.h"
 #include "workflow/oozie/graph.h"
 #include "workflow/oozie/job_id.h"
@@ -24,7 +25,7 @@ constexpr size_t kMaxSubWorkflowDepth = 16;
 struct Workflow {
   Application::Document document{};
   Properties defaults{};  // From config-default.xml.
-  std::string prefix{};
+  std::string prefix{}, app_path{};
   // A sub-workflow has the workflow and the <sub-workflow> that call it.
   const Workflow* parent = nullptr;
   const Element* call = nullptr;
@@ -49,14 +50,18 @@ class OozieFlow final : public Flow {
     std::string path = application_->source().main;
     TUSK_ASSIGN(const std::string* const bytes, application_->Read(path, "the application"));
     if (bytes == nullptr) return NotFound("the application was not found");
+    Workflow outermost;
     if (const auto root = ParseXml(*bytes); root.ok() && root->name == "coordinator-app") {
       TUSK_ASSIGN(const auto document, application_->ReadDocument(path, "", root->name));
       auto coordinator = Coordinator::Read(application_.get(), *document);
       TUSK_TRY(coordinator.status().WithContext(path));
       coordinator_ = std::move(*coordinator);
       name = coordinator_->name(), options = coordinator_->options(), path = coordinator_->workflow_path();
+    } else if (path.ends_with("/workflow.xml")) {
+      TUSK_ASSIGN(const Properties properties, ExpandProperties(application_->source().properties));
+      if (!text::Trim(ValueOf(properties, kWorkflowPathProperty)).ends_with(".xml")) outermost.app_path = DirectoryOf(path);
     }
-    TUSK_ASSIGN(const Workflow* const top, ReadWorkflow(path, {}, 0));
+    TUSK_ASSIGN(const Workflow* const top, ReadWorkflow(path, std::move(outermost), 0));
     if (!coordinator_) {
       TUSK_ASSIGN(const Scope scope, ScopeOf(*top, nullptr));
       name = ToText(*scope.functions.at("wf:name").call({}));
@@ -124,6 +129,8 @@ class OozieFlow final : public Flow {
       document = {path, *ParseXml("<workflow-app name=''><start to='not-found'/><end name='not-found'/></workflow-app>")};
     Workflow& workflow = workflows_.emplace_back(std::move(place));
     workflow.document = std::move(*document);
+    if (application_->Find(kAppPathAsGivenEntry) == nullptr) workflow.app_path = DirectoryOf(workflow.document.path);
+    if (workflow.app_path.empty()) workflow.app_path = path;
     workflow.first_step = steps.size();
     TUSK_TRY(ReadSteps(&workflow, depth).WithContext(workflow.document.path));
     workflow.end_step = steps.size();
@@ -258,8 +265,7 @@ class OozieFlow final : public Flow {
     TUSK_ASSIGN(properties, ExpandProperties(properties));
     const auto title = Evaluate(root.Attribute("name"), Scope(properties));
     Scope scope = WorkflowScope(
-        properties,
-        {title.ok() ? *title : root.Attribute("name"), DirectoryOf(workflow.document.path), workflow.prefix, &root, context},
+        properties, {title.ok() ? *title : root.Attribute("name"), workflow.app_path, workflow.prefix, &root, context},
         *application_);
     if (context == nullptr) scope.undefined = &undefined_;
     return scope;

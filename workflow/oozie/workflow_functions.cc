@@ -110,7 +110,7 @@ Scope WorkflowScope(const Properties& properties, const WorkflowFacts& facts, co
   scope.functions["hadoop:counters"] = {1,
                                         [facts](const Arguments& arguments) { return CountersOf(ToText(arguments[0]), facts); }};
   add_constant("wf:name", facts.name);
-  add_constant("wf:appPath", facts.directory);
+  add_constant("wf:appPath", facts.app_path);
   add_constant("wf:user", ValueOf(properties, "user.name"));
   add_constant("wf:group", TextOrNull(ValueOf(properties, "group.name")));
   scope.functions["wf:conf"] = {1, [properties](const Arguments& arguments) {

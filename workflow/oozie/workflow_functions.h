@@ -11,7 +11,7 @@
 namespace tusk::flow::oozie {
 
 struct WorkflowFacts {
-  std::string name{}, directory{};
+  std::string name{}, app_path{};
   // What the names of its steps begin with, which is empty unless it is a sub-workflow.
   std::string prefix{};
   const Element* root = nullptr;

@@ -146,6 +146,15 @@ class Commands(OozieTest):
             (local / name).write_text(text)
             self.assertIn(f"{title} is valid", self.cluster.tusk("flow", "check", "several/daily.xml"))
 
+    def test_check_finds_datasets_elsewhere_in_a_repository(self):
+        coordinator = ('<coordinator-app name="daily" frequency="1440" start="2024-01-01T00:00Z" end="2024-01-03T00:00Z" timezone="UTC"><datasets>'
+                       '<include>/apps/logs/datasets.xml</include></datasets><action><workflow><app-path>/app</app-path></workflow></action></coordinator-app>')
+        for name, text in ("reports/daily/coordinator.xml", coordinator), ("logs/datasets.xml", "<datasets/>"):
+            file = self.cluster.scratch / "repository" / name
+            file.parent.mkdir(parents=True)
+            file.write_text(text)
+        self.assertIn("daily is valid", self.cluster.tusk("flow", "check", "repository/reports/daily/coordinator.xml"))
+
     def test_check_reads_the_flags_of_sqoop(self):
         for command, message in (("import --connect jdbc:mysql://db/d --table t", ""), ("job --meta-connect jdbc:hsqldb:hsql://m/s --exec j", "saved jobs"),
                                  ("import --table ${wf:id()}", "is not checked"), ("codegen --table t", "codegen is not supported"),

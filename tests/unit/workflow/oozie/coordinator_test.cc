@@ -61,6 +61,15 @@ TEST_F(OozieCoordinator, ASkippedTimeRunsAnHourEarlier) {
   EXPECT_EQ(Times(kDaily, kLosAngeles, "03-09T10:30", "03-12T00:00"), "03-09T10:30 03-10T09:30 03-11T09:30");
 }
 
+TEST_F(OozieCoordinator, AnOutputMayOnlyFormatADate) {
+  Submit(Xml(kDaily, "UTC", "01-02T00:00", "01-03T00:00",
+             "<datasets><dataset name='d' frequency='1440' initial-instance='2024-01-01T00:00Z' timezone='UTC'>"
+             "<uri-template>${YEAR}${MONTH}${DAY}</uri-template></dataset></datasets><output-events>"
+             "<data-out name='day' dataset='d'><instance>${coord:current(-1)}</instance></data-out></output-events>",
+             "${coord:dataOut('day')}"));
+  EXPECT_THAT(scripts_.at(0).second, ::testing::EndsWith("echo 20240101"));
+}
+
 TEST_F(OozieCoordinator, ARepeatedTimeRunsOnce) {
   EXPECT_EQ(Times(kDaily, kLosAngeles, "11-02T08:30", "11-05T00:00"), "11-02T08:30 11-03T08:30 11-04T09:30");
 }

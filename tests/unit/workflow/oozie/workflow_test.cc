@@ -112,6 +112,16 @@ TEST_F(OozieWorkflow, ASubWorkflowsKillIsAnErrorOfItsAction) {
   EXPECT_THAT(Executed(), EndsWith("a.after"));
 }
 
+TEST_F(OozieWorkflow, TheAppPathIsTheFileOrTheDirectoryThatTheJobNames) {
+  source_.files[kAppPathAsGivenEntry] = "";
+  source_.main = "/app/workflow.xml";
+  for (const std::string given : {"/app", "/app/workflow.xml"}) {
+    source_.properties["oozie.wf.application.path"] = given;
+    Submit(WorkflowXml(ShellXml("a", "echo", "end", "fail", "${wf:appPath()}")));
+    EXPECT_THAT(scripts_.at(0).second, EndsWith("echo " + given));
+  }
+}
+
 TEST_F(OozieWorkflow, RetriesAfterTheInterval) {
   Submit(WorkflowXml(ActionXml("<shell><exec>false</exec></shell>", "retry-max='1' retry-interval='2'")));
   EXPECT_EQ(States(), "running");
