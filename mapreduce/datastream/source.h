@@ -71,6 +71,8 @@ class SplitList {
   // True if splits keep appearing and earlier ones have earlier records, as with log files. Tasks list the splits at slightly
   // different moments, so a new split then holds its watermark until every task has listed them again.
   virtual bool discovers_files() const { return false; }
+  // Whether its splits are files that may grow, and therefore only become idle at their end.
+  virtual bool follows_files() const { return false; }
 };
 
 template <class T>

@@ -43,6 +43,7 @@ class FolderSource final : public Source<std::string_view> {
   }
   bool bounded() const override { return options_.once; }
   bool discovers_files() const override { return true; }
+  bool follows_files() const override { return options_.follow; }
   bool Exists(const std::string& split) const override { return known_.contains(split); }
 
  private:

@@ -50,7 +50,9 @@ Status AssignedSplits::Find() {
   // Files that were read to their end and are gone, so that a stream does not remember all that there ever were.
   if (!source_.bounded())
     ForgetIf([&](const std::string& name, const AssignedSplit& split) {
-      return split.ended && !listed.contains(name) && !source_.Exists(name);
+      const bool was_restored_at_end =
+          source_.follows_files() && !split.reader && graph_.splits[split.number].state == Split::State::kIdle;
+      return (split.ended || was_restored_at_end) && !listed.contains(name) && !source_.Exists(name);
     });
   // A task without splits holds nobody up.
   if (mine_.empty() && !told_idle_) advance_({kMinTime, true});

@@ -89,6 +89,16 @@ TEST(BadFiles, ThatVanishAreNamedWithHowFarTheyWereRead) {
   EXPECT_EQ(copying.Out(), "one\n");
 }
 
+TEST(BadFiles, AreNotThoseThatVanishAfterTheyWereRead) {
+  Copying copying;
+  copying.fs->Put("/in/old", "one\n");
+  ASSERT_EQ(copying.Run(2, 10), OkStatus());
+  ASSERT_TRUE(copying.fs->Delete("/in/old", false, dfs::Trash::kSkip).ok());
+  copying.fs->Put("/in/new", "two\n");
+  EXPECT_EQ(copying.Run(2, 10), OkStatus());
+  EXPECT_EQ(copying.Out(), "one\ntwo\n");
+}
+
 TEST(BadFiles, ThatWereCutAreNotReadFromSomewhereInTheMiddle) {
   Copying copying;
   copying.fs->Put("/in/log", "one\ntwo\n");
