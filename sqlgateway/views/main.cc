@@ -59,13 +59,8 @@ class ViewSupervisor {
     Status failure;
     for (const FoundView& view : found) {
       TUSK_TRY(RenewLease());
-      const Status renewed = RenewStatus(view, &views_[view]);
-      // The view has got another owner, which only a full search shows.
-      if (renewed.code() == Code::kPermissionDenied) discovery_.reset();
-      if (!renewed.ok() && renewed.code() != Code::kNotFound) failure = renewed.WithContext(view.folder);
+      if (const Status renewed = RenewOrBackOff(view, &views_[view]); !renewed.ok()) failure = renewed.WithContext(view.folder);
     }
-    // The lease must not keep up a status that could not be brought up to date.
-    if (!failure.ok()) lease_.Abandon(Clock::System().WallMillis());
     return failure;
   }
 
@@ -74,7 +69,8 @@ class ViewSupervisor {
     // It is null while another gateway maintains the view.
     std::unique_ptr<ViewJob> job{};
     ViewStatus published{};
-    int64_t looked_ms = 0;
+    int64_t looked_ms = 0, failed_ms = 0;
+    Status failure{};
   };
 
   Result<std::shared_ptr<dfs::FileSystem>> FilesOf(const std::string& user) {
@@ -100,6 +96,25 @@ class ViewSupervisor {
     if (!supervised->job) return;
     supervised->job->Stop();
     stopping_.push_back(std::move(supervised->job));
+  }
+
+  // A view whose status cannot be renewed disturbs the others only once.
+  Status RenewOrBackOff(const FoundView& view, Supervised* supervised) {
+    const int64_t now_ms = Clock::System().WallMillis();
+    const bool was_denied = supervised->failure.code() == Code::kPermissionDenied;
+    if (was_denied && std::abs(now_ms - supervised->failed_ms) < kStatusRenewalMillis) return supervised->failure;
+    const Status renewed = RenewStatus(view, supervised);
+    supervised->failure = renewed.code() == Code::kNotFound ? OkStatus() : renewed;
+    if (supervised->failure.ok()) return OkStatus();
+    supervised->failed_ms = Clock::System().WallMillis();
+    if (renewed.code() == Code::kPermissionDenied) {
+      if (was_denied) return renewed;
+      // The view may have got another owner, which only a full search shows.
+      discovery_.reset();
+    }
+    // The lease must not keep up a status that could not be brought up to date.
+    lease_.Abandon(now_ms);
+    return renewed;
   }
 
   // Starts or stops the view's job as the lease demands, and publishes its status.

@@ -26,7 +26,7 @@ constexpr int kMaxRetryDoublings = 6;
 constexpr int kQuietConflicts = 3;
 // A recomputation gets past a vacuumed version, or a row that fails the query and has been deleted since.
 constexpr int kFailuresBeforeRecomputing = 2;
-constexpr std::chrono::seconds kTimeToProveHealth{3};
+constexpr std::chrono::seconds kTimeToProveHealth{3}, kCheckWritersEvery{1};
 constexpr int64_t kBatchesPerCompaction = 8;
 constexpr std::chrono::minutes kDeleteUnusedEvery{1}, kDeleteUnusedWhenIdleEvery{60};
 
@@ -139,16 +139,19 @@ Status ViewJob::FlushInput(const std::string& table, rowlog::Position end) {
 Status ViewJob::Maintain() {
   TUSK_TRY(OpenWarehouse());
   TUSK_ASSIGN(const std::unique_ptr<Maintainer> maintainer, Maintainer::Open(*warehouse_, options_.view.name));
-  TUSK_TRY(CheckOnlyOwnerWrites(warehouse_->catalog().files(), options_.view));
   const auto interval = maintainer->is_paused() ? kPausedInterval : std::chrono::milliseconds(maintainer->options().interval_ms);
   const JobClock::time_point opened = JobClock::now();
-  JobClock::time_point next_step;
+  JobClock::time_point next_step, next_check;
   dfs::ChangeWatch watch([this] {
     const std::lock_guard lock(mutex_);
     signal_.notify_all();
   });
   do {
     step_began_ = JobClock::now();
+    if (step_began_ >= next_check) {
+      TUSK_TRY(CheckOnlyOwnerWrites(warehouse_->catalog().files(), options_.view));
+      next_check = step_began_ + kCheckWritersEvery;
+    }
     const Result<bool> committed =
         watch.Record([&] { return maintainer->Step(failed_computations_ >= kFailuresBeforeRecomputing); });
     if (!committed.ok()) {

@@ -3,6 +3,7 @@
 
 #include "common/base/clock.h"
 #include "common/base/utf8.h"
+#include "sqlgateway/execution/warehouse/engine_calls.h"
 #include "sqlgateway/execution/warehouse/user_objects.h"
 #include "sqlgateway/server/worker/system/catalog_registry.h"
 #include "sqlgateway/views/view_leases.h"
@@ -30,9 +31,13 @@ CatalogRows ContinuousViewRows(SystemCatalog& catalog, const engine::VirtualScan
     // Only the owner and the superuser can read the status, because an error may show rows of the inputs.
     const int64_t now_ms = Clock::System().WallMillis();
     const auto stored = statuses.Read(catalog.catalog().files(), view.folder, now_ms);
+    if (stored.status().code() != Code::kPermissionDenied && stored.status().code() != Code::kNotFound)
+      warehouse::OrThrow(stored);
     if (stored.ok()) {
       views::ViewStatus status = stored->value_or(views::ViewStatus());
       if (*stored && status.IsExpired(now_ms)) status.state = "stopped";
+      if (status.state == "stopped" && status.error.empty())
+        status.error = "no gateway reports on the view; check that its owner has USAGE on its schema, and see the gateway's log";
       const Cells cells =
           MakeRow(status.state, UnlessEmpty(AsciiUnlessUtf8(status.error)), UnlessEmpty(status.gateway), status.batches,
                   status.recomputations, status.late_rows, status.committed_ms, status.watermark_us);

@@ -165,6 +165,13 @@ def test_a_view_follows_its_new_owner(client: Client) -> None:
     client.run("ALTER MATERIALIZED VIEW given OWNER TO ann")
     client.run("INSERT INTO gifts VALUES (2)")
     wait_until(lambda: client.run("SELECT * FROM given") == Counter([(2,)]), "a row under the new owner")
+    client.run("GRANT INSERT ON given TO bob")
+
+    def fails_after_a_change() -> bool:
+        client.run("INSERT INTO gifts VALUES (0)")
+        return "bob may write" in str(client.status("given"))
+
+    wait_until(fails_after_a_change, "the view to refuse a second writer", interval=0.5)
     client.run("DROP TABLE gifts CASCADE")
 
 
