@@ -55,7 +55,9 @@ struct GrpcSession::Callbacks {
                       const uint8_t* value, size_t value_size, uint8_t, void*) {
     GrpcCall* const call = OpensStream(frame) ? CallOf(http2, frame->hd.stream_id) : nullptr;
     if (call == nullptr) return 0;
-    if (call->headers_.view().size() + name_size + value_size > kMaxHeaderBytes) return NGHTTP2_ERR_TEMPORAL_CALLBACK_FAILURE;
+    // Up to this size, the call is refused with a message.
+    if (call->headers_.view().size() + name_size + value_size > size_t{3} * kMaxHeaderBytes)
+      return NGHTTP2_ERR_TEMPORAL_CALLBACK_FAILURE;
     call->headers_.Text(TextOf(name, name_size));
     call->headers_.Text(TextOf(value, value_size));
     return 0;
@@ -170,6 +172,10 @@ void GrpcSession::Start(std::shared_ptr<GrpcCall> call) {
     nghttp2_submit_response(http2_, call->stream_, &unsupported_media, 1, nullptr);
     return;
   }
+  // Google's clients would repeat the call for minutes after RESOURCE_EXHAUSTED.
+  if (call->headers_.view().size() > kMaxHeaderBytes)
+    return SendStatus(*call,
+                      {grpc::INVALID_ARGUMENT, "the call's headers have more than 32 KiB; use shorter names or less metadata"});
   if (running_handlers_ >= 2 * size_t{options_.max_calls_per_connection})
     return SendStatus(*call, {grpc::UNAVAILABLE, "too many cancelled calls of this connection are still running; try again"});
   if (const std::string_view text = call->Header("grpc-timeout"); !text.empty()) {

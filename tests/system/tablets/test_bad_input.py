@@ -52,6 +52,11 @@ class Case(unittest.TestCase):
 
 
 class Oversized(Case):
+    def test_headers_are_refused_with_a_code_that_clients_do_not_retry(self):
+        with self.assertRaises(grpc.RpcError) as refusal:
+            bare_call("unary_unary", "PingAndWarm")(bigtable_v2.PingAndWarmRequest(), metadata=[("long", "x" * 40_000)], timeout=60)
+        self.assertEqual(refusal.exception.code(), grpc.StatusCode.INVALID_ARGUMENT)
+
     def test_a_key_qualifier_or_value_is_refused_with_its_whole_row_change(self):
         for key, mutation, limit in ((b"k" * 4097, put("f:x", b""), 4096), (b"k", put("f:" + "q" * 16385, b""), 16384),
                                      (b"k", put("f:x", bytes(100 * MIB + 1)), 100 * MIB)):
