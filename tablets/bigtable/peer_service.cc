@@ -7,6 +7,7 @@ void PeerService::AddTo(serve::GrpcMethods& methods) {
   methods.Add(service + "Execute", this, &PeerService::Execute);
   methods.Add(service + "Refresh", this, &PeerService::Refresh);
   methods.Add(service + "StepSnapshot", this, &PeerService::StepSnapshot);
+  methods.Add(service + "GetUsage", this, &PeerService::GetUsage);
 }
 
 Task<Status> PeerService::Execute(serve::GrpcCall* call, wire::TabletRequest* request) {
@@ -22,13 +23,17 @@ Task<Status> PeerService::Execute(serve::GrpcCall* call, wire::TabletRequest* re
 }
 
 Status PeerService::Refresh(serve::GrpcCall*, const wire::RefreshRequest*, wire::TabletReply* reply) {
-  SetFailure(context_.follower.Refresh().status(), reply->mutable_failure());
+  SetFailure(server_.context().follower.Refresh().status(), reply->mutable_failure());
   return OkStatus();
 }
 
 Status PeerService::StepSnapshot(serve::GrpcCall*, const wire::SnapshotStep* step, wire::TabletReply* reply) {
-  SetFailure(snapshots_.Execute(*step), reply->mutable_failure());
+  SetFailure(server_.snapshots().participant.Execute(*step), reply->mutable_failure());
   return OkStatus();
+}
+
+Status PeerService::GetUsage(serve::GrpcCall*, const wire::RefreshRequest*, wire::TabletReply* reply) {
+  return server_.GetUsage(server_.context().id(), reply);
 }
 
 }  // namespace tusk::tablets

@@ -5,24 +5,23 @@
 
 #include "common/grpc/methods.h"
 #include "tablets/server/loop_router.h"
-#include "tablets/server/snapshot_participant.h"
+#include "tablets/server/tablet_server.h"
 
 namespace tusk::tablets {
 
 class PeerService {
  public:
-  PeerService(const ServerContext& context, LoopRouter& router, SnapshotParticipant& snapshots)
-      : context_(context), router_(router), snapshots_(snapshots) {}
+  PeerService(TabletServer& server, LoopRouter& router) : server_(server), router_(router) {}
   void AddTo(serve::GrpcMethods& methods);
 
  private:
   Task<Status> Execute(serve::GrpcCall* call, wire::TabletRequest* request);
   Status Refresh(serve::GrpcCall* call, const wire::RefreshRequest* request, wire::TabletReply* reply);
   Status StepSnapshot(serve::GrpcCall* call, const wire::SnapshotStep* step, wire::TabletReply* reply);
+  Status GetUsage(serve::GrpcCall* call, const wire::RefreshRequest* request, wire::TabletReply* reply);
 
-  const ServerContext& context_;
+  TabletServer& server_;
   LoopRouter& router_;
-  SnapshotParticipant& snapshots_;
 };
 
 }  // namespace tusk::tablets

@@ -14,6 +14,14 @@ namespace {
 // The data of the catalog's root. A later format gets another text.
 constexpr std::string_view kCatalogFormat = "tusk tablets 1";
 
+void AddEmptyTablet(const std::string& table, const KeyRange& range, Transaction* transaction) {
+  wire::TabletRecord record;
+  record.set_table(table);
+  range.CopyTo(record.mutable_range());
+  const std::string tablet = NewId();
+  transaction->Create(Below(kTabletsPath, tablet), record).Create(Below(kCheckpointsPath, tablet), wire::Checkpoint());
+}
+
 }  // namespace
 
 std::string NewId() {
@@ -65,13 +73,7 @@ Status Catalog::CreateTable(int32_t tables_version, const std::string& id, const
                             const std::vector<KeyRange>& tablets) {
   Transaction transaction(server_);
   transaction.RaiseVersion(kTablesPath, tables_version).Create(Below(kTablesPath, id), table);
-  for (const KeyRange& range : tablets) {
-    wire::TabletRecord record;
-    record.set_table(id);
-    range.CopyTo(record.mutable_range());
-    const std::string tablet = NewId();
-    transaction.Create(Below(kTabletsPath, tablet), record).Create(Below(kCheckpointsPath, tablet), wire::Checkpoint());
-  }
+  for (const KeyRange& range : tablets) AddEmptyTablet(id, range, &transaction);
   return transaction.Run(client_);
 }
 
@@ -85,6 +87,24 @@ Result<wire::TableRecord> Catalog::ChangeTable(const std::string& id,
     const Status changed = Transaction(server_).Set(Below(kTablesPath, id), record, version).Run(client_);
     if (changed.ok()) return record;
     if (changed.code() != Code::kAborted) return changed;
+  }
+}
+
+Status Catalog::ReplaceTable(const std::string& id, const std::string& new_id,
+                             const std::function<Result<wire::TableRecord>(wire::TableRecord)>& change) {
+  for (;;) {
+    TUSK_ASSIGN(const int32_t tables_version, TablesVersion());
+    int32_t version = 0;
+    TUSK_ASSIGN(wire::TableRecord old, ReadRecord<wire::TableRecord>(client_, server_, Below(kTablesPath, id), &version));
+    if (old.is_deleted() || old.dropped_us() != 0) return NotFound("table " + old.name() + " has just been deleted");
+    TUSK_ASSIGN(const wire::TableRecord record, change(old));
+    old.set_is_deleted(true);
+    Transaction transaction(server_);
+    transaction.RaiseVersion(kTablesPath, tables_version)
+        .Set(Below(kTablesPath, id), old, version)
+        .Create(Below(kTablesPath, new_id), record);
+    AddEmptyTablet(new_id, {}, &transaction);
+    if (Status replaced = transaction.Run(client_); replaced.code() != Code::kAborted) return replaced;
   }
 }
 

@@ -40,6 +40,9 @@ class Catalog {
   // Reads the table's record, and replaces it with what `change` returns.
   Result<wire::TableRecord> ChangeTable(const std::string& id,
                                         const std::function<Result<wire::TableRecord>(wire::TableRecord)>& change);
+  // Deletes a table for good, and creates what `change` makes of its record as a new table with one tablet.
+  Status ReplaceTable(const std::string& id, const std::string& new_id,
+                      const std::function<Result<wire::TableRecord>(wire::TableRecord)>& change);
   // Gives a dropped table its name again. Like CreateTable, it fails if another table has got a name since `tables_version`.
   Result<wire::TableRecord> UndeleteTable(int32_t tables_version, const std::string& id);
   Status RemoveTable(const std::string& id);

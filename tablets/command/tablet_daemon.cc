@@ -160,7 +160,7 @@ class TabletDaemon {
   const std::unique_ptr<TabletServer> server_;
   LoopRouter router_{server_->context(), server_->open_tablets(), server_->router(), ports_.resources()};
   DataService data_{router_};
-  PeerService peers_{server_->context(), router_, server_->snapshots().participant};
+  PeerService peers_{*server_, router_};
   AdminService admin_;
   SnapshotService snapshots_;
   LoadService load_{server_->router(), server_->admin()};

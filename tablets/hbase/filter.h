@@ -47,6 +47,8 @@ class Filter {
   virtual bool IsDone() const { return false; }
   // No row outside this range can pass.
   virtual KeyRange Rows() const { return {}; }
+  // The same cells pass if the filter sees only these qualifiers.
+  virtual KeyRange Qualifiers() const { return {}; }
 
   // The outermost filter has the first failure of any comparison in it. After one, its verdicts mean nothing.
   std::shared_ptr<const Status> failure;

@@ -185,6 +185,7 @@ struct ColumnPrefixFilter final : Filter {
     }
     return IncludeOr(prefixes.empty(), Skip::kFamily);
   }
+  KeyRange Qualifiers() const override { return prefixes.size() == 1 ? KeyRange::Prefix(*prefixes.begin()) : KeyRange(); }
 
   std::set<std::string> prefixes;
 };
@@ -197,6 +198,7 @@ struct ColumnRangeFilter final : Filter {
     if (!first.empty() && !has_first && cell.qualifier == first) return {false, Skip::kColumn};
     return IncludeOr(last.empty() || cell.qualifier < last || (has_last && cell.qualifier == last), Skip::kFamily);
   }
+  KeyRange Qualifiers() const override { return {first, last.empty() ? "" : last + '\0'}; }
 
   const std::string first;
   const bool has_first;

@@ -4,6 +4,12 @@
 #include "tablets/hbase/milliseconds.h"
 
 namespace tusk::tablets::hbase {
+namespace {
+
+// With a range for each of 100 families too, a filter stays within its limit.
+constexpr size_t kMaxListedBytes = 4000, kBytesPerRange = 80;
+
+}  // namespace
 
 Result<ColumnName> ColumnName::Parse(std::string_view name, const Table& table) {
   const size_t colon = name.find(':');
@@ -40,9 +46,15 @@ Result<Selection> Selection::Make(const Table& table, const std::vector<std::str
   return selection;
 }
 
+void Selection::NarrowTo(const Table& table, const KeyRange& qualifiers) {
+  const size_t bytes = table.record().families().size() * (qualifiers.start.size() + qualifiers.end.size());
+  if (bytes == 0 || bytes > kMaxListedBytes || qualifiers.empty()) return;
+  qualifiers_ = qualifiers;
+  if (!families_.empty()) return;
+  for (const auto& [name, family] : table.record().families()) families_.try_emplace(name);
+}
+
 bt::RowFilter Selection::ToFilter() const {
-  // With a range for each of 100 families too, the filter stays within its limit.
-  constexpr size_t kMaxListedBytes = 4000, kBytesPerRange = 80;
   bt::RowFilter filter;
   bt::RowFilter::Chain& chain = *filter.mutable_chain();
   if (before_ms_ == 0) {
@@ -57,7 +69,10 @@ bt::RowFilter Selection::ToFilter() const {
   for (const auto& [family, qualifiers] : families_) {
     for (const std::string& qualifier : qualifiers) listed_bytes += kBytesPerRange + 2 * qualifier.size();
     if (qualifiers.empty() || listed_bytes > kMaxListedBytes) {
-      ranges.add_filters()->mutable_column_range_filter()->set_family_name(family);
+      bt::ColumnRange& range = *ranges.add_filters()->mutable_column_range_filter();
+      range.set_family_name(family);
+      if (!qualifiers_.start.empty()) range.set_start_qualifier_closed(qualifiers_.start);
+      if (!qualifiers_.end.empty()) range.set_end_qualifier_open(qualifiers_.end);
       continue;
     }
     for (const std::string& qualifier : qualifiers) {

@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "tablets/model/key_range.h"
 #include "tablets/model/row_page.h"
 #include "tablets/model/table.h"
 
@@ -32,6 +33,9 @@ class Selection {
   static Result<Selection> Make(const Table& table, const std::vector<std::string_view>& columns, int64_t before_ms,
                                 int64_t versions);
 
+  // Lets the tablets seek past all other qualifiers.
+  void NarrowTo(const Table& table, const KeyRange& qualifiers);
+
   // Returns a filter for the tablets. It passes other columns too if there are too many to list.
   bt::RowFilter ToFilter() const;
   void RemoveOtherColumns(RowView* row) const;
@@ -39,6 +43,7 @@ class Selection {
  private:
   // A family without qualifiers is read whole.
   std::map<std::string, std::set<std::string, std::less<>>, std::less<>> families_;
+  KeyRange qualifiers_;
   int64_t before_ms_ = 0, versions_ = 0;
 };
 

@@ -149,7 +149,10 @@ Status CheckDeletable(const wire::TableRecord& table) {
 }
 
 Result<wire::TableRecord> NewTableRecord(const std::string& name, const admin::Table& definition) {
-  TUSK_TRY(CheckName("table", name, kMaxTableNameBytes));
+  if (Status named = CheckName("table", name, kMaxTableNameBytes); !named.ok())
+    return name.find(':') == name.npos
+               ? named
+               : InvalidArgument(named.message() + ". Only HBase's Java client creates tables in namespaces");
   const std::pair<bool, const char*> unsupported[] = {{definition.has_automated_backup_policy(), "automated_backup_policy"},
                                                       {definition.has_tiered_storage_config(), "tiered_storage_config"},
                                                       {definition.has_row_key_schema(), "row_key_schema"}};

@@ -71,7 +71,9 @@ std::optional<std::string> Maintenance::ChooseSplit(const OpenTablet& open, cons
     const std::lock_guard lock(loads_mutex_);
     loads_[open.id] = {rate, is_busy && !row, is_busy ? load.HotRow() : std::nullopt};
   }
-  if (!row && open.tablet->store().Bytes(*range) > limits_.bytes) row = open.tablet->store().MiddleRow(*range);
+  const uint64_t own_limit = view.TableById(open.table)->record().tuning().split_bytes();
+  if (!row && open.tablet->store().Bytes(*range) > (own_limit > 0 ? own_limit : limits_.bytes))
+    row = open.tablet->store().MiddleRow(*range);
   return row && *row > range->start && range->Contains(*row) && row->size() <= kMaxRowKeyBytes ? row : std::nullopt;
 }
 

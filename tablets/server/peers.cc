@@ -85,6 +85,11 @@ Status Peers::Refresh(const std::string& server) {
       server, [](auto& stub, auto* call, auto* queue) { return stub.AsyncRefresh(call, {}, queue); }, &reply);
 }
 
+Status Peers::GetUsage(const std::string& server, wire::TabletReply* reply) {
+  const auto start = [](auto& stub, auto* call, auto* queue) { return stub.AsyncGetUsage(call, {}, queue); };
+  return Call(server, start, reply);
+}
+
 Status Peers::StepSnapshot(const std::string& server, const wire::SnapshotStep& step) {
   wire::TabletReply reply;
   return Call(

@@ -33,6 +33,7 @@ class Peers {
   Status Execute(const std::string& server, const wire::TabletRequest& request, wire::TabletReply* reply);
   // Returns when the server has seen all earlier changes of the catalog.
   Status Refresh(const std::string& server);
+  Status GetUsage(const std::string& server, wire::TabletReply* reply);
   Status StepSnapshot(const std::string& server, const wire::SnapshotStep& step);
   // Declares the next server in the ring dead if nothing listens at its address. That is noticed long before its session ends.
   Status WatchNextServer();

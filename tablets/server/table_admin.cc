@@ -94,6 +94,14 @@ Result<wire::TableRecord> TableAdmin::Change(const Table& table,
   return record;
 }
 
+Status TableAdmin::Replace(const Table& table, const std::function<Result<wire::TableRecord>(wire::TableRecord)>& change) {
+  TUSK_TRY(change(table.record()));
+  const std::string id = NewId();
+  TUSK_TRY(context_.dfs().Mkdirs(context_.directories.Table(id)));
+  TUSK_TRY(context_.catalog.ReplaceTable(table.id(), id, change));
+  return TellAllServers();
+}
+
 Status TableAdmin::SetDisabled(const Table& table, bool is_disabled) {
   const auto set = [&](wire::TableRecord record) -> Result<wire::TableRecord> {
     // HBase's clients disable a table in order to delete it, and would leave it disabled.

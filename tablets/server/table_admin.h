@@ -35,6 +35,8 @@ class TableAdmin {
   Result<wire::TableRecord> Update(const Table& table, const admin::Table& update, const google::protobuf::FieldMask& mask);
   // `change` may be called several times.
   Result<wire::TableRecord> Change(const Table& table, const std::function<Result<wire::TableRecord>(wire::TableRecord)>& change);
+  // As Change, but the table also loses its rows, and has one tablet afterwards.
+  Status Replace(const Table& table, const std::function<Result<wire::TableRecord>(wire::TableRecord)>& change);
   Status Delete(const Table& table);
   // These mean the last dropped table of that name which the caller may administer.
   Result<wire::TableRecord> Undelete(const Caller& caller, const std::string& name);

@@ -173,6 +173,16 @@ Status TabletServer::Ready() const {
   return open_.HasLease() ? log_.problem() : Unavailable("the coordination service has not confirmed this server");
 }
 
+Status TabletServer::GetUsage(const std::string& server, wire::TabletReply* reply) {
+  if (server != context_.id()) return peers_.GetUsage(server, reply);
+  for (const OpenTablet& open : open_.All()) {
+    wire::TabletUsage usage = open.tablet->Usage();
+    usage.set_requests_per_second(maintenance_.LoadOf(open.id).requests_per_second);
+    *reply->add_usages() = std::move(usage);
+  }
+  return OkStatus();
+}
+
 std::string TabletServer::StatusJson(const Caller& reader) const {
   ServerStatus status{.id = context_.id(), .problem = Ready(), .failing_tablets = open_.problems()};
   for (const OpenTablet& open : open_.All()) {

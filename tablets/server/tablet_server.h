@@ -31,6 +31,9 @@ class TabletServer {
   // Ends the background work, and makes writes that wait for the log fail.
   void Stop();
 
+  // Adds the usage of each tablet that a server has open, which may be this one.
+  Status GetUsage(const std::string& server, wire::TabletReply* reply);
+
   Router& router() { return router_; }
   TableAdmin& admin() { return admin_; }
   ServerSnapshots& snapshots() { return snapshots_; }

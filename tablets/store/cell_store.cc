@@ -1,50 +1,28 @@
 #include "tablets/store/cell_store.h"
 
-#include <glog/logging.h>
-#include <rocksdb/cache.h>
 #include <rocksdb/convenience.h>
-#include <rocksdb/filter_policy.h>
 #include <rocksdb/listener.h>
-#include <rocksdb/slice_transform.h>
-#include <rocksdb/table.h>
 #include <rocksdb/version.h>
-#include <rocksdb/write_buffer_manager.h>
 
 #include <algorithm>
-#include <cstdio>
 #include <set>
-#include <thread>
 
 #include "common/base/byte_codec.h"
 #include "common/base/try.h"
 #include "tablets/model/cell_key.h"
 #include "tablets/model/limits.h"
 #include "tablets/store/checked_iterator.h"
-#include "tablets/store/file_summary.h"
-#include "tablets/store/nonces.h"
 #include "tablets/store/rocksdb_status.h"
+#include "tablets/store/store_options.h"
 #include "tablets/store/write_refusal.h"
 
 namespace tusk::tablets {
 namespace {
 
-// RocksDB stops writes when this many memtables wait for their flush, or this many files for their compaction.
-constexpr int kStopAtMemtables = 4, kStopAtLevel0Files = 36;
-
 uint64_t UnflushedMemtables(rocksdb::DB& database) {
   uint64_t count = 0;
   return database.GetIntProperty(rocksdb::DB::Properties::kNumImmutableMemTable, &count) ? count : 0;
 }
-
-// Makes the Bloom filters answer whether a file has any cell of a row, or a nonce. Table files record its name.
-class RowTransform final : public rocksdb::SliceTransform {
- public:
-  const char* Name() const override { return "tusk.tablets.Row"; }
-  rocksdb::Slice Transform(const rocksdb::Slice& key) const override {
-    return key.starts_with(kNoncePrefix) ? key : rocksdb::Slice(key.data(), RowPrefixSize(View(key)));
-  }
-  bool InDomain(const rocksdb::Slice& key) const override { return !Transform(key).empty(); }
-};
 
 class StallListener final : public rocksdb::EventListener {
  public:
@@ -56,65 +34,6 @@ class StallListener final : public rocksdb::EventListener {
  private:
   std::atomic<bool>& is_stalled_;
 };
-
-class ErrorLogger final : public rocksdb::Logger {
- public:
-  ErrorLogger() : Logger(rocksdb::ERROR_LEVEL) {}
-  void Logv(const char*, va_list) override {}
-  [[gnu::format(printf, 3, 0)]] void Logv(rocksdb::InfoLogLevel level, const char* format, va_list arguments) override {
-    if (level != rocksdb::ERROR_LEVEL && level != rocksdb::FATAL_LEVEL) return;
-    char line[1000];
-    std::vsnprintf(line, sizeof line, format, arguments);
-    LOG(WARNING) << "RocksDB: " << line;
-  }
-};
-
-rocksdb::Options SharedOptions(size_t cache_bytes, size_t write_buffer_bytes) {
-  rocksdb::BlockBasedTableOptions table;
-  table.block_cache = rocksdb::NewLRUCache(cache_bytes);
-  table.block_size = 16 << 10;
-  table.filter_policy.reset(rocksdb::NewBloomFilterPolicy(10));
-  table.whole_key_filtering = false;
-  // Debian's build has no hardware CRC32.
-  table.checksum = rocksdb::kXXH3;
-  // Later versions of RocksDB default to a format that a server with 7.8 cannot read when it takes over the tablet.
-  table.format_version = 5;
-
-  rocksdb::Options options;
-  options.table_factory.reset(rocksdb::NewBlockBasedTableFactory(table));
-  options.prefix_extractor = std::make_shared<RowTransform>();
-  options.table_properties_collector_factories.push_back(NewFileSummarizer());
-  options.write_buffer_manager = std::make_shared<rocksdb::WriteBufferManager>(write_buffer_bytes);
-  options.info_log = std::make_shared<ErrorLogger>();
-  options.compression = rocksdb::kLZ4Compression;
-  options.level_compaction_dynamic_level_bytes = true;
-  options.max_write_buffer_number = kStopAtMemtables;
-  options.level0_stop_writes_trigger = kStopAtLevel0Files;
-  options.compaction_readahead_size = 2 << 20;
-  // An idle tablet holds one block.
-  options.arena_block_size = 64 << 10;
-  // Each tablet has two such buffers for life, and the DFS client buffers table files itself.
-  options.writable_file_max_buffer_size = 8 << 10;
-  // Each checkpoint has a copy of the manifest, so a new one is begun as soon as it has much history.
-  options.max_manifest_file_size = 16 << 10;
-  options.max_file_opening_threads = 1;
-  options.avoid_flush_during_shutdown = true;
-  options.stats_dump_period_sec = 0;
-  options.stats_persist_period_sec = 0;
-  const int threads = std::max(2, static_cast<int>(std::thread::hardware_concurrency() / 4));
-  rocksdb::Env::Default()->IncBackgroundThreadsIfNeeded(threads, rocksdb::Env::HIGH);
-  rocksdb::Env::Default()->IncBackgroundThreadsIfNeeded(threads, rocksdb::Env::LOW);
-  return options;
-}
-
-rocksdb::CompressionType CodecOfFiles(const Table& table) {
-  switch (table.compression()) {
-    case admin::ColumnFamily::SNAPPY: return rocksdb::kSnappyCompression;
-    case admin::ColumnFamily::GZ: return rocksdb::kZlibCompression;
-    case admin::ColumnFamily::ZSTD: return rocksdb::kZSTD;
-    default: return rocksdb::kLZ4Compression;
-  }
-}
 
 // When RocksDB 7.8 recovers from a background error, it enables the deletion of files, whoever has disabled it.
 Status CheckHasLiveFiles(const wire::Checkpoint& checkpoint, const std::vector<std::string>& live_files) {
@@ -161,7 +80,7 @@ Result<std::unique_ptr<CellStore>> CellStore::Open(StoreResources& resources, co
   options.listeners.push_back(std::make_shared<StallListener>(store->is_stalled_));
   options.env = store->env_.get();
   options.compaction_filter_factory = store->garbage_;
-  if (const auto schema = store->table()) options.compression = CodecOfFiles(*schema);
+  if (const auto schema = store->table()) AdaptToTable(*schema, &options);
   options.create_if_missing = checkpoint.manifest_name().empty();
   rocksdb::DB* database = nullptr;
   TUSK_TRY(ToStatus(rocksdb::DB::Open(options, TabletFiles::kDatabase, &database)));
@@ -250,12 +169,25 @@ uint64_t CellStore::Bytes(const KeyRange& range) const {
   return BytesBetween(first, last);
 }
 
+wire::TabletUsage CellStore::Usage(const KeyRange& range) const {
+  const auto [first, last] = KeyBounds(range);
+  rocksdb::ColumnFamilyMetaData files;
+  database_->GetColumnFamilyMetaData(&files);
+  uint64_t memory_bytes = 0;
+  database_->GetIntProperty(rocksdb::DB::Properties::kCurSizeAllMemTables, &memory_bytes);
+  wire::TabletUsage usage;
+  usage.set_files(files.file_count);
+  usage.set_file_bytes(BytesBetween(first, last, false));
+  usage.set_memory_bytes(memory_bytes);
+  return usage;
+}
+
 uint64_t CellStore::OwnBytes(const KeyRange& range) const { return Bytes(range) + BytesBetween("", RowPrefix("")); }
 
-uint64_t CellStore::BytesBetween(const std::string& first_key, const std::string& last_key) const {
+uint64_t CellStore::BytesBetween(const std::string& first_key, const std::string& last_key, bool with_memory) const {
   const rocksdb::Range keys(first_key, last_key);
   rocksdb::SizeApproximationOptions options;
-  options.include_memtables = true;
+  options.include_memtables = with_memory;
   uint64_t bytes = 0;
   return database_->GetApproximateSizes(options, database_->DefaultColumnFamily(), &keys, 1, &bytes).ok() ? bytes : 0;
 }

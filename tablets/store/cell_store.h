@@ -69,13 +69,14 @@ class CellStore {
 
   // An estimate of the bytes in table files and memory.
   uint64_t Bytes(const KeyRange& range) const;
+  wire::TabletUsage Usage(const KeyRange& range) const;
   // Returns a row that has about half of the range's bytes before it, or nothing if the range has fewer than two rows.
   std::optional<std::string> MiddleRow(const KeyRange& range) const;
 
  private:
   CellStore() = default;
   Status CheckFlushable() const;
-  uint64_t BytesBetween(const std::string& first_key, const std::string& last_key) const;
+  uint64_t BytesBetween(const std::string& first_key, const std::string& last_key, bool with_memory = true) const;
   // The bytes that a compaction of the whole tablet keeps at most: the rows, and the records of their changes.
   uint64_t OwnBytes(const KeyRange& range) const;
   Result<StoreContents> Contents(const Table& table, const KeyRange& range, int64_t now_us);

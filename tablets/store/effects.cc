@@ -263,11 +263,14 @@ Result<std::optional<Effects::Version>> Effects::FindVersion(const Family& famil
   return std::optional<Version>();
 }
 
-Result<Effects::Version> Effects::ApplyRule(const std::string& row, const bt::ReadModifyWriteRule& rule) {
+Result<Effects::Version> Effects::ApplyRule(const wire::RowChange& change, const bt::ReadModifyWriteRule& rule) {
   TUSK_ASSIGN(const Family* const family, table_.GetFamily(rule.family_name()));
-  const std::string column = ColumnPrefix(row, family->name, family->generation, rule.column_qualifier());
+  const std::string column = ColumnPrefix(change.row_key(), family->name, family->generation, rule.column_qualifier());
   TUSK_ASSIGN(std::optional<Version> stored, FindVersion(*family, column, INT64_MAX));
   Version version = std::move(stored).value_or(Version{0, rule.has_append_value() ? "" : EncodeInt64(0)});
+  // Bigtable overwrites a version that is not older than the change. HBase, whose clients send nonces, keeps it.
+  if (!change.nonce().empty() && !family->IsGarbage(1, version.timestamp, now_us_))
+    version.timestamp = NextTimestamp(version.timestamp, table_);
   version.timestamp = std::max(version.timestamp, now_us_ - now_us_ % table_.granularity());
   server_time_us_ = std::max(server_time_us_, version.timestamp);
   if (rule.has_append_value()) {
@@ -285,7 +288,7 @@ Result<Effects::Version> Effects::ApplyRule(const std::string& row, const bt::Re
 Status Effects::ApplyRules(const wire::RowChange& change, bt::Row* written) {
   std::map<std::string, std::map<std::string, Version>> families;
   for (const bt::ReadModifyWriteRule& rule : change.rules()) {
-    TUSK_ASSIGN(families[rule.family_name()][rule.column_qualifier()], ApplyRule(change.row_key(), rule));
+    TUSK_ASSIGN(families[rule.family_name()][rule.column_qualifier()], ApplyRule(change, rule));
   }
   written->set_key(change.row_key());
   for (auto& [name, columns] : families) {

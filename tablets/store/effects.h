@@ -59,7 +59,7 @@ class Effects {
   Status UpdateAggregate(const std::string& row, const bt::Mutation& mutation, int64_t timestamp);
   Status DeleteVersions(const std::string& row, const bt::Mutation::DeleteFromColumn& deletion);
   Status ApplyRules(const wire::RowChange& change, bt::Row* written);
-  Result<Version> ApplyRule(const std::string& row, const bt::ReadModifyWriteRule& rule);
+  Result<Version> ApplyRule(const wire::RowChange& change, const bt::ReadModifyWriteRule& rule);
 
   // Returns the newest version that reads would show and that is not newer than `timestamp`.
   Result<std::optional<Version>> FindVersion(const Family& family, const std::string& column_prefix, int64_t timestamp);

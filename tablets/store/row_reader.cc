@@ -54,6 +54,7 @@ class PageReader {
     rocksdb::ReadOptions options;
     options.iterate_lower_bound = &lower;
     options.iterate_upper_bound = &upper;
+    options.fill_cache = !request_.bypasses_cache() && !rows_.table().record().tuning().reads_bypass_cache();
     // Bloom filters can only help to find one row.
     options.total_order_seek = !range.IsOneRow();
     options.prefix_same_as_start = range.IsOneRow();

@@ -24,6 +24,7 @@ class RowReader {
   // Reads the row at which the iterator stands, and leaves the iterator after it. The row may have no cells. It is valid until
   // the next call.
   Result<RowView*> Read(CheckedIterator& cells);
+  const Table& table() const { return table_; }
   uint64_t bytes_scanned() const { return bytes_scanned_; }
 
  private:

@@ -44,8 +44,10 @@ Status Tablet::Read(const Table& table, const wire::ReadRequest& request, wire::
   const Status read = ReadPage(store_->database(), table, request, clock_.WallMillis() * 1000, page);
   // This comes second: rows that are still served here cannot have been changed elsewhere during the read.
   TUSK_TRY(CheckServed({request.ranges(0).start(), request.ranges().rbegin()->end()}));
-  if (read.ok()) CountRequest(request.ranges(0).start());
-  return read;
+  TUSK_TRY(read);
+  CountRequest(request.ranges(0).start());
+  rows_read_ += static_cast<uint64_t>(std::max<int64_t>(page->row_count(), 1));
+  return OkStatus();
 }
 
 Status Tablet::Drop(const Table& table, const KeyRange& rows) {
@@ -186,6 +188,14 @@ void Tablet::CountRequest(std::string_view row) {
 LoadSample Tablet::TakeLoad() {
   const std::lock_guard lock(mutex_);
   return std::exchange(load_, {});
+}
+
+wire::TabletUsage Tablet::Usage() const {
+  wire::TabletUsage usage = store_->Usage(range().value_or(KeyRange()));
+  usage.set_tablet(id_);
+  usage.set_rows_read(rows_read_);
+  usage.set_rows_changed(rows_changed_);
+  return usage;
 }
 
 std::optional<KeyRange> Tablet::range() const {

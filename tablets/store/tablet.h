@@ -63,6 +63,7 @@ class Tablet {
   Status failure() const;
   // Returns the requests since the last call.
   LoadSample TakeLoad();
+  wire::TabletUsage Usage() const;
   const std::string& id() const { return id_; }
   const CellStore& store() const { return *store_; }
   // For tests, once the changes that were replayed into the store are flushed. It waits for writes and checkpoints.
@@ -110,6 +111,7 @@ class Tablet {
   std::optional<uint64_t> first_unflushed_, first_after_checkpoint_;
   Status failure_;
   LoadSample load_;
+  std::atomic<uint64_t> rows_read_ = 0, rows_changed_ = 0;
 
   // A checkpoint that began before a bulk load must not be committed after it, or older writes would be replayed over its cells.
   std::mutex checkpoint_mutex_;

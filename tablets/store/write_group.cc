@@ -67,6 +67,7 @@ Status WriteGroup::Add(const RowWrite& write) {
   write.results->Clear();
   TUSK_TRY(effects_->AddAll(write.request, write.test, write.results));
   tablet_.CountRequest(changes[0].row_key());
+  tablet_.rows_changed_ += static_cast<uint64_t>(changes.size());
   return OkStatus();
 }
 

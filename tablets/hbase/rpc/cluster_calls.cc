@@ -1,4 +1,6 @@
 // The calls with which a client finds servers, and those that administer single regions.
+#include <algorithm>
+
 #include "tablets/hbase/rpc/schemas.h"
 #include "tablets/hbase/rpc/services.h"
 #include "tablets/protocol/hbase_settings.h"
@@ -55,31 +57,68 @@ Result<pb::ClusterStatus> StatusOfCluster(Services& services) {
   return status;
 }
 
-// Returns nothing if the table is dropped, or the caller may not read it.
-std::optional<pb::RegionLoad> NamedLoad(const CatalogView& view, const Caller& caller, const TabletEntry& tablet) {
+struct ServedRegion {
+  Region region;
+  wire::TabletUsage usage;
+};
+
+// Leaves out the tables that are dropped, or that the caller may not read.
+Result<std::vector<ServedRegion>> RegionsOfServer(Services& services, const Caller& caller, const std::string& server) {
+  wire::TabletReply reply;
+  TUSK_TRY(services.server.GetUsage(server, &reply));
+  const auto view = services.view();
+  std::vector<ServedRegion> regions;
+  for (const wire::TabletUsage& usage : reply.usages()) {
+    const auto tablet = view->tablets().find(usage.tablet());
+    const auto table = tablet == view->tablets().end() ? nullptr : view->TableById(tablet->second->record.table());
+    if (table != nullptr && view->TableByName(table->name()) == table &&
+        HasPermission(caller, table->record(), Permission::kRead))
+      regions.push_back({{table, tablet->second}, usage});
+  }
+  return regions;
+}
+
+// Spark skips a region of size 0, and not all versions of its input format count the memory. So sizes are rounded up.
+pb::RegionLoad LoadOfRegion(const ServedRegion& served) {
   constexpr uint32_t kByWholeName = 1;
-  const auto table = view.TableById(tablet.record.table());
-  if (table == nullptr || view.TableByName(table->name()) != table || !HasPermission(caller, table->record(), Permission::kRead))
-    return std::nullopt;
+  const auto& [region, usage] = served;
   pb::RegionLoad load;
   load.mutable_region()->set_type(kByWholeName);
-  load.mutable_region()->set_name(RegionNameOf(*table, tablet));
+  load.mutable_region()->set_name(RegionNameOf(*region.table, *region.tablet));
+  load.set_stores(static_cast<uint32_t>(region.table->record().families().size()));
+  load.set_store_files(static_cast<uint32_t>(usage.files()));
+  load.set_store_megabytes(static_cast<uint32_t>(usage.file_bytes() >> 20) + 1);
+  load.set_region_megabytes(load.store_megabytes());
+  load.set_memory_megabytes(static_cast<uint32_t>(usage.memory_bytes() >> 20));
+  load.set_reads(usage.rows_read());
+  load.set_writes(usage.rows_changed());
   return load;
 }
 
-Result<pb::Text> ServeClusterStatus(Services& services, const RpcCall& call, const pb::Empty&) {
-  TUSK_ASSIGN(pb::ClusterStatus status, StatusOfCluster(services));
-  const auto view = services.view();
-  std::map<std::string, pb::ServerLoad> loads;
-  for (const auto& [id, tablet] : view->tablets()) {
-    if (auto load = NamedLoad(*view, call.caller, *tablet)) *loads[tablet->record.owner()].add_regions() = std::move(*load);
+pb::ServerLoad LoadOfServer(const std::vector<ServedRegion>& regions) {
+  pb::ServerLoad load;
+  double rate = 0;
+  for (const ServedRegion& served : regions) {
+    *load.add_regions() = LoadOfRegion(served);
+    load.set_requests(load.requests() + served.usage.rows_read() + served.usage.rows_changed());
+    rate += served.usage.requests_per_second();
   }
+  load.set_requests_per_second(static_cast<uint64_t>(rate));
+  return load;
+}
+
+Result<pb::Text> ServeClusterStatus(Services& services, const RpcCall& call, const pb::ClusterStatusRequest& request) {
+  constexpr uint32_t kLiveServers = 2;
+  TUSK_ASSIGN(pb::ClusterStatus status, StatusOfCluster(services));
+  if (!request.options().empty() && std::ranges::count(request.options(), kLiveServers) == 0) return Enclosed(status);
+  const auto view = services.view();
   for (const auto& [id, record] : view->servers()) {
     const std::optional<pb::ServerName> name = RegionServerOf(*view, id);
     if (!name) continue;
+    TUSK_ASSIGN(const auto regions, RegionsOfServer(services, call.caller, id));
     pb::LiveServer& live = *status.add_live_servers();
     *live.mutable_server() = *name;
-    *live.mutable_load() = std::move(loads[id]);
+    *live.mutable_load() = LoadOfServer(regions);
   }
   return Enclosed(status);
 }
@@ -100,15 +139,12 @@ Result<pb::Texts> ServeServers(Services& services, const RpcCall&, const pb::Emp
 // MapReduce's input format sorts its splits by these sizes.
 template <bool kAsLoads>
 Result<pb::Texts> ServeOpenRegions(Services& services, const RpcCall& call, const pb::TableRequest& request) {
-  const auto view = services.view();
+  TUSK_ASSIGN(const auto regions, RegionsOfServer(services, call.caller, services.server.context().id()));
   pb::Texts list;
-  for (const OpenTablet& open : services.server.open_tablets().All()) {
-    const auto table = view->TableById(open.table);
-    const auto tablet = view->tablets().find(open.id);
-    auto load = tablet == view->tablets().end() ? std::nullopt : NamedLoad(*view, call.caller, *tablet->second);
-    if (!load || (request.has_table() && NameOfTable(request.table()) != table->name())) continue;
-    load->set_store_megabytes(static_cast<uint32_t>(open.tablet->store().Bytes(tablet->second->range) >> 20) + 1);
-    list.add_texts(kAsLoads ? load->SerializeAsString() : RegionInfoOf(*table, *tablet->second).SerializeAsString());
+  for (const ServedRegion& served : regions) {
+    const auto& [table, tablet] = served.region;
+    if (request.has_table() && NameOfTable(request.table()) != table->name()) continue;
+    list.add_texts(kAsLoads ? LoadOfRegion(served).SerializeAsString() : RegionInfoOf(*table, *tablet).SerializeAsString());
   }
   return list;
 }

@@ -24,8 +24,9 @@ Result<Order> RegexOrder(const pb::Comparator& regex) {
   // The letters of java.util.regex.Pattern's flags, from bit 0 on.
   constexpr std::string_view kFlags = "dixm-su";
   constexpr uint32_t kLiteral = 16;
-  if ((regex.option() >> kFlags.size()) != 0 || (regex.option() & kLiteral) != 0)
-    return NotSupported("one of the flags of this RegexStringComparator");
+  if ((regex.option() & kLiteral) != 0) return NotSupported("the flag LITERAL of a RegexStringComparator");
+  if ((regex.option() >> kFlags.size()) != 0)
+    return NotSupported("the flag CANON_EQ or UNICODE_CHARACTER_CLASS of a RegexStringComparator");
   if (regex.has_engine() && regex.engine() != "JAVA")
     return NotSupported("the regular expression engine " + QuoteKey(regex.engine()));
   std::string flags = "(?-s)";

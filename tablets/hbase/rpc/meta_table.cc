@@ -64,7 +64,8 @@ Result<MetaScan> MetaScan::Begin(std::shared_ptr<const CatalogView> view, const 
   std::vector<std::shared_ptr<const Table>> tables;
   for (const auto& [id, table] : view->tables()) {
     const std::string& name = table->name();
-    if (name >= first && (last.empty() || name <= last) && view->TableByName(name) == table &&
+    const bool is_shown = name == first || name == last || HasPermission(caller, table->record(), Permission::kRead);
+    if (is_shown && name >= first && (last.empty() || name <= last) && view->TableByName(name) == table &&
         CheckTableName(ToTableName(name)).ok())
       tables.push_back(table);
   }

@@ -1,6 +1,7 @@
 // hbase:meta, computed from one view of the catalog. It has a row with the state of each table, and one for each region.
 //
-// The bounds of regions are row keys. So a caller who may not read a table sees one region, at which every call is refused.
+// The bounds of regions are row keys. So a caller who may not read a table sees one region, at which every call is refused,
+// and that only in a scan that names the table.
 // Thread: one at a time.
 #pragma once
 

@@ -5,6 +5,7 @@
 #include "common/base/try.h"
 #include "tablets/hbase/milliseconds.h"
 #include "tablets/hbase/rpc/exceptions.h"
+#include "tablets/hbase/rpc/schema_attributes.h"
 
 namespace tusk::tablets::hbase {
 
@@ -47,6 +48,10 @@ Result<Query> Query::Make(const Table& table, const Read& read, bool reversed) {
   TUSK_ASSIGN(query.selection_, Selection::Make(table, {columns.begin(), columns.end()},
                                                 query.times_of_families_.empty() ? query.times_.to() : kLatestMillis,
                                                 query.has_filter() ? Selection::kAllVersions : read.max_versions()));
+  // A scan's metrics count the rows without such a qualifier too.
+  if (query.has_filter() && AttributeOr(read.attributes(), "scan.attributes.metrics.enable", "").empty())
+    query.selection_.NarrowTo(table, query.decoded_.filter->Qualifiers());
+  query.bypasses_cache_ = !read.cache_blocks();
   return query;
 }
 

@@ -24,6 +24,7 @@ class Query {
   // The cells are valid until the next call.
   Status Apply(RowView* row);
   bool has_filter() const { return decoded_.filter != nullptr; }
+  bool bypasses_cache() const { return bypasses_cache_; }
   bool IsDone() const { return has_filter() && decoded_.filter->IsDone(); }
 
  private:
@@ -37,6 +38,7 @@ class Query {
   DecodedFilter decoded_;
   size_t versions_ = 1;
   int64_t family_offset_ = 0, family_limit_ = -1;
+  bool bypasses_cache_ = false;
   MadeValues made_;
 };
 

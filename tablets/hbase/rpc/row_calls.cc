@@ -35,6 +35,7 @@ Task<Status> ReadRow(Services* services, RpcCall* call, const Region* region, co
     local.request.set_tablet(region->tablet->id);
     KeyRange::Row(get->row()).CopyTo(local.request.mutable_read()->add_ranges());
     *local.request.mutable_read()->mutable_filter() = query.TabletFilter();
+    local.request.mutable_read()->set_bypasses_cache(query.bypasses_cache());
     TUSK_CO_TRY(co_await services->router.ExecuteHere(&local));
   }
   if (get->existence_only()) result->set_exists(false);
@@ -192,8 +193,10 @@ class Batch {
       return SetException(
           step.status, step.is_atomic ? all.mutable_exception() : AddActionResult(step.group, step.action).mutable_exception());
     const wire::ChangeResult& changed = writes_[step.request].reply.results(step.change);
-    AddRowResult(step.wants_results ? ViewOfRow(changed.row()) : RowView(), &call_,
-                 AddActionResult(step.group, step.action).mutable_result());
+    pb::ActionResult& first = AddActionResult(step.group, step.action);
+    // Clients before HBase 2.4 look at `processed` only if there is no result.
+    if (!request_.has_condition())
+      AddRowResult(step.wants_results ? ViewOfRow(changed.row()) : RowView(), &call_, first.mutable_result());
     if (!step.is_atomic) return;
     for (int action = 1; action < group.actions_size(); ++action) AddActionResult(step.group, action);
     all.set_processed(ConditionOf(group) == nullptr || changed.predicate_matched());

@@ -131,6 +131,7 @@ class ScanStep {
     LocalRequest local;
     local.request.set_tablet(region.tablet->id);
     scanner_.rows.Ask(region.tablet->range, local.request.mutable_read());
+    local.request.mutable_read()->set_bypasses_cache(scanner_.query.bypasses_cache());
     // Pages grow while the rows that they bring are filtered out.
     local.request.mutable_read()->set_max_rows(RowsWanted() + seen_ - returned_);
     TUSK_CO_TRY(co_await services_.router.ExecuteHere(&local));

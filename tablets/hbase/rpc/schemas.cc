@@ -1,13 +1,12 @@
 #include "tablets/hbase/rpc/schemas.h"
 
 #include <algorithm>
-#include <charconv>
-#include <map>
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
 #include "tablets/hbase/families.h"
 #include "tablets/hbase/rpc/exceptions.h"
+#include "tablets/hbase/rpc/schema_attributes.h"
 #include "tablets/model/key_range.h"
 
 namespace tusk::tablets::hbase {
@@ -17,22 +16,6 @@ using FamilyModification = admin::ModifyColumnFamiliesRequest::Modification;
 
 constexpr size_t kMaxHbaseNameBytes = 255, kMaxSchemaBytes = 128 << 10;
 
-// Any other value of these would change what HBase returns, keeps or protects.
-constexpr std::pair<std::string_view, std::string_view> kOnlyValues[] = {{"KEEP_DELETED_CELLS", "FALSE"},
-                                                                         {"NEW_VERSION_BEHAVIOR", "FALSE"},
-                                                                         {"REPLICATION_SCOPE", "0"},
-                                                                         {"DFS_REPLICATION", "0"},
-                                                                         {"ENCRYPTION", ""},
-                                                                         {"ENCRYPTION_KEY", ""},
-                                                                         {"STORAGE_POLICY", "HOT"},
-                                                                         {"ERASURE_CODING_POLICY", ""},
-                                                                         {"READONLY", "FALSE"},
-                                                                         {"REGION_REPLICATION", "1"},
-                                                                         {"SPLIT_ENABLED", "TRUE"},
-                                                                         {"SPLIT_POLICY", ""},
-                                                                         {"COMPACTION_ENABLED", "TRUE"},
-                                                                         {"IS_META", "FALSE"}};
-
 bool IsNameOf(const std::string& name, std::string_view punctuation) {
   const auto is_allowed = [&](char c) {
     return text::IsDigit(c) || text::ToLower(c) != text::ToUpper(c) || punctuation.find(c) != punctuation.npos;
@@ -40,28 +23,9 @@ bool IsNameOf(const std::string& name, std::string_view punctuation) {
   return !name.empty() && name.size() <= kMaxHbaseNameBytes && std::ranges::all_of(name, is_allowed);
 }
 
-Status CheckSchemaAttributes(const Repeated<pb::Pair>& attributes) {
-  for (const pb::Pair& attribute : attributes) {
-    if (text::ToLower(attribute.name()).starts_with("coprocessor$"))
-      return NotSupported("the coprocessor " + QuoteKey(attribute.value()));
-    for (const auto& [name, only] : kOnlyValues) {
-      if (attribute.name() == name && !text::EqualsIgnoreCase(attribute.value(), only))
-        return NotSupported(attribute.name() + (only.empty() ? "" : " other than " + std::string(only)));
-    }
-  }
-  return OkStatus();
-}
-
-std::string AttributeOr(const pb::FamilySchema& family, std::string_view name, const std::string& fallback) {
-  for (const pb::Pair& attribute : family.attributes()) {
-    if (attribute.name() == name) return attribute.value();
-  }
-  return fallback;
-}
-
 // HBase compares descriptors by the attributes that they list, so a default is not added.
 void SetAttribute(pb::FamilySchema& family, const std::string& name, const std::string& value, const std::string& fallback) {
-  if (AttributeOr(family, name, fallback) == value) return;
+  if (AttributeOr(family.attributes(), name, fallback) == value) return;
   auto& all = *family.mutable_attributes();
   const auto found = std::find_if(all.begin(), all.end(), [&](const pb::Pair& attribute) { return attribute.name() == name; });
   pb::Pair& attribute = found == all.end() ? *all.Add() : *found;
@@ -69,22 +33,15 @@ void SetAttribute(pb::FamilySchema& family, const std::string& name, const std::
   attribute.set_value(value);
 }
 
-Result<int32_t> NumberAttribute(const pb::FamilySchema& family, const std::string& name, int32_t fallback, int32_t least) {
-  const std::string text = AttributeOr(family, name, std::to_string(fallback));
-  int32_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  if (error == std::errc() && end == text.data() + text.size() && number >= least) return number;
-  return InvalidArgument(name + " is " + QuoteKey(text) + "; give a number of at least " + std::to_string(least));
-}
-
 Result<admin::ColumnFamily> DefinitionOf(const pb::FamilySchema& schema) {
   TUSK_TRY(CheckSchemaAttributes(schema.attributes()));
+  TUSK_TRY(CheckSchemaAttributes(schema.configuration()));
   Retention retention;
-  TUSK_ASSIGN(retention.versions, NumberAttribute(schema, "VERSIONS", 1, 1));
-  TUSK_ASSIGN(retention.seconds, NumberAttribute(schema, "TTL", Retention::kForever, 1));
-  TUSK_ASSIGN(retention.min_versions, NumberAttribute(schema, "MIN_VERSIONS", 0, 0));
+  TUSK_ASSIGN(retention.versions, NumberAttribute(schema.attributes(), "VERSIONS", 1, 1));
+  TUSK_ASSIGN(retention.seconds, NumberAttribute(schema.attributes(), "TTL", Retention::kForever, 1));
+  TUSK_ASSIGN(retention.min_versions, NumberAttribute(schema.attributes(), "MIN_VERSIONS", 0, 0));
   if (retention.min_versions > retention.versions) return InvalidArgument("MIN_VERSIONS is greater than VERSIONS");
-  const std::string codec = text::ToUpper(AttributeOr(schema, "COMPRESSION", "NONE"));
+  const std::string codec = text::ToUpper(AttributeOr(schema.attributes(), "COMPRESSION", "NONE"));
   auto compression = admin::ColumnFamily::LZ4;
   if (codec != "NONE" && !admin::ColumnFamily::Compression_Parse(codec, &compression))
     return NotSupported("the compression " + QuoteKey(codec));
@@ -167,6 +124,7 @@ Result<wire::TableRecord> WithSchema(wire::TableRecord table, const pb::TableSch
   if (schema.families().empty()) return InvalidArgument("the table has no column family; give at least one");
   if (schema.ByteSizeLong() > kMaxSchemaBytes) return InvalidArgument("the table's descriptor has more than 128 KiB");
   TUSK_TRY(CheckSchemaAttributes(schema.attributes()));
+  TUSK_TRY(CheckSchemaAttributes(schema.configuration()));
   Repeated<FamilyModification> drops;
   for (const auto& family : table.families()) {
     if (std::ranges::any_of(schema.families(), [&](const pb::FamilySchema& kept) { return kept.name() == family.first; }))
@@ -181,6 +139,7 @@ Result<wire::TableRecord> WithSchema(wire::TableRecord table, const pb::TableSch
   for (const pb::FamilySchema& family : schema.families()) {
     TUSK_ASSIGN(table, WithFamily(std::move(table), family));
   }
+  TUSK_ASSIGN(*table.mutable_tuning(), TuningOf(schema));
   pb::TableSchema rest = schema;
   rest.clear_families();
   table.set_hbase_descriptor(rest.SerializeAsString());

@@ -186,7 +186,10 @@ void RpcSession::Receive(std::string_view bytes) {
   input_.erase(0, std::exchange(taken_, 0));
   if (input_.capacity() > 4 * kMaxBufferedBytes) input_.shrink_to_fit();
   (layer_ == nullptr ? input_ : wrapped_input_).append(bytes);
-  if (!UnwrapInput().ok()) Close();
+  if (const Status unwrapped = UnwrapInput(); !unwrapped.ok()) {
+    LOG_EVERY_N(WARNING, 100) << "closes the HBase connection of " << link_.peer_address << ": " << unwrapped;
+    Close();
+  }
   if (output_.empty()) stalled_since_.reset();
   changed_.NotifyAll();
 }
@@ -198,7 +201,8 @@ Status RpcSession::UnwrapInput() {
     const size_t length = BigEndian32(rest);
     if (length > kMaxRequestBytes + kMaxBufferedBytes) return InvalidArgument("a wrapped message is too large");
     if (rest.size() - 4 < length) break;
-    TUSK_ASSIGN(const std::string plain, layer_->Unwrap(rest.substr(4, length)));
+    // A batch of only Gets has an empty cell block, which Java's DIGEST-MD5 wraps as no bytes.
+    TUSK_ASSIGN(const std::string plain, length == 0 ? std::string() : layer_->Unwrap(rest.substr(4, length)));
     input_ += plain;
     rest.remove_prefix(4 + length);
   }

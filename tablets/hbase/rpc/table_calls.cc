@@ -2,6 +2,8 @@
 #include <algorithm>
 
 #include "common/java/linear_regex.h"
+#include "common/text/delimited.h"
+#include "tablets/hbase/rpc/schema_attributes.h"
 #include "tablets/hbase/rpc/schemas.h"
 #include "tablets/hbase/rpc/services.h"
 
@@ -65,11 +67,16 @@ Result<pb::Number> ServeSetDisabled(Services& services, const RpcCall& call, con
   return FinishedProcedure();
 }
 
-Result<pb::Number> ServeTruncateTable(Services& services, const RpcCall& call, const pb::TableRequest& request) {
-  return ChangeTable(services, call, request, [](wire::TableRecord table) -> Result<wire::TableRecord> {
-    TUSK_TRY(CheckIsDisabled(table));
-    return Truncated(std::move(table));
-  });
+Result<pb::Number> ServeTruncateTable(Services& services, const RpcCall& call, const pb::TruncateRequest& request) {
+  const auto truncate = [](wire::TableRecord record) -> Result<wire::TableRecord> {
+    TUSK_TRY(CheckIsDisabled(record));
+    return Truncated(std::move(record));
+  };
+  TUSK_ASSIGN(const auto table, services.FindTable(call.caller, request.table(), Permission::kAdmin));
+  TableAdmin& tables = services.server.admin();
+  TUSK_TRY(request.preserves_splits() ? tables.Change(*table, truncate).status() : tables.Replace(*table, truncate));
+  AwaitOwners(services, table->name());
+  return FinishedProcedure();
 }
 
 Result<pb::Number> ServeModifyTable(Services& services, const RpcCall& call, const pb::TableRequest& request) {
@@ -96,8 +103,10 @@ Result<pb::Number> ServeChangeFamily(Services& services, const RpcCall& call, co
   });
 }
 
-Result<pb::Number> ServeFlushTable(Services& services, const RpcCall& call, const pb::TableRequest& request) {
+Result<pb::Number> ServeFlushTable(Services& services, const RpcCall& call, const pb::FlushRequest& request) {
   TUSK_ASSIGN(const auto table, services.FindTable(call.caller, request.table(), Permission::kAdmin));
+  for (const std::string& family : request.families())
+    TUSK_TRY(table->GetFamily(family).status().WithContext("NoSuchColumnFamilyException"));
   const auto ask = [](const KeyRange& rows, wire::TabletRequest* flush) {
     rows.CopyTo(flush->mutable_compact()->mutable_rows());
     flush->mutable_compact()->set_only_flushes(true);
@@ -109,10 +118,12 @@ Result<pb::Number> ServeFlushTable(Services& services, const RpcCall& call, cons
 
 // This is how clients before HBase 2.6 flush a table. The reply is the time in milliseconds for which they wait.
 Result<pb::Number> ServeExecProcedure(Services& services, const RpcCall& call, const pb::Text& request) {
-  TUSK_ASSIGN(const auto procedure, Decode<pb::Pair>(request.text()));
+  TUSK_ASSIGN(const auto procedure, Decode<pb::Procedure>(request.text()));
   if (procedure.name() != "flush-table-proc") return NotSupported("the procedure " + QuoteKey(procedure.name()));
-  pb::TableRequest flush;
-  *flush.mutable_table() = ToTableName(procedure.value());
+  pb::FlushRequest flush;
+  *flush.mutable_table() = ToTableName(procedure.instance());
+  const std::string families = AttributeOr(procedure.configuration(), "family", "");
+  for (const std::string_view family : text::SplitNonEmpty(families, ",")) flush.add_families(std::string(family));
   TUSK_TRY(ServeFlushTable(services, call, flush));
   return NumberMessage(60'000);
 }
@@ -130,7 +141,8 @@ Result<pb::AlterStatus> ServeGetAlterStatus(Services& services, const RpcCall& c
 }
 
 Result<pb::Texts> ListTablesIf(Services& services, const Caller& caller, bool with_schemas, const TableTest& test) {
-  TUSK_ASSIGN(const auto tables, services.server.admin().List());
+  TUSK_ASSIGN(auto tables, services.server.admin().List());
+  std::ranges::stable_sort(tables, {}, [](const auto& table) { return ToTableName(table->name()).space() + ":"; });
   pb::Texts list;
   for (const std::shared_ptr<const Table>& table : tables) {
     const pb::TableName name = ToTableName(table->name());

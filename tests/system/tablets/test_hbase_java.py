@@ -89,6 +89,18 @@ class Faults(Case):
             self.assertRegex(ask(command), f"DoNotRetryIOException.*{named}.* is not supported")
 
 
+class Administration(Case):
+    def test_metrics_count_rows_and_a_truncation_undoes_the_splits_of_a_size_limit(self):
+        cluster = self.enterContext(LocalCluster(*apache_hbase.PORT_FLAGS))
+        ask = self.client(apache_hbase.configuration_for(cluster))
+        self.assert_done(ask, "create-splitting t", "fill t 30")
+        self.assertEqual([ask("scan t 30"), ask("requests t")], ["30", "30 30"])
+        self.assert_done(ask, "fill t 10000")
+        wait_until(lambda: int(ask("regions t")) > 1, "a split")
+        self.assert_done(ask, "disable t", "truncate t")
+        self.assertEqual([ask("regions t"), ask("scan t 0"), ask("fill t 5"), ask("scan t 5")], ["1", "0", "done", "5"])
+
+
 class Secured(Case):
     def test_users_log_in_and_get_only_their_own_tables(self):
         realm = self.enterContext(KerberosRealm())
@@ -106,6 +118,8 @@ class Secured(Case):
         self.assert_done(ann, "create anns", "fill anns 3000")
         self.assert_done(bob, "create bobs", "fill bobs 3000")
         self.assertEqual([ann("scan anns 3000"), bob("list all"), bob("regions anns")], ["3000", "[bobs]", "1"])
+        self.assertEqual([ann("exist anns 3000"), bob("exist bobs 3000")], ["[true, false]"] * 2)
+        self.assertEqual(bob("meta hbase:meta"), "[bobs]")
         for command in "scan anns 3000", "fill anns 1", "disable anns", "namespace shop":
             self.assertIn("AccessDeniedException", bob(command))
         cluster.tusk("tablets", "grant", "anns", "bob", "read", user="ann")

@@ -48,9 +48,27 @@ public final class Commands {
       case "coprocessor" -> admin.createTable(schema.setCoprocessor("com.example.Observer").build());
       case "namespace" -> admin.createNamespace(NamespaceDescriptor.create(words[1]).build());
       case "disable" -> admin.disableTable(name);
+      case "create-splitting" -> admin.createTable(schema.setMaxFileSize(2 << 20).build());
+      case "truncate" -> admin.truncateTable(name, false);
+      case "requests" -> {
+        long reads = 0, writes = 0;
+        for (ServerMetrics server : admin.getClusterMetrics().getLiveServerMetrics().values()) {
+          for (RegionMetrics region : server.getRegionMetrics().values()) {
+            reads += region.getReadRequestCount();
+            writes += region.getWriteRequestCount();
+          }
+        }
+        return reads + " " + writes;
+      }
       case "ttl" -> table.put(new Put(F).addColumn(F, F, F).setTTL(5));
       case "raw" -> table.getScanner(new Scan().setRaw(true)).next();
       case "list" -> { return Arrays.toString(admin.listTableNames()); }
+      case "exist" -> { return Arrays.toString(table.exists(List.of(new Get(Bytes.toBytes(0)), new Get(Bytes.toBytes(number))))); }
+      case "meta" -> {
+        Set<String> names = new TreeSet<>();
+        for (Result row : table.getScanner(new Scan())) names.add(Bytes.toString(row.getRow()).split(",")[0]);
+        return names;
+      }
       case "regions" -> { return admin.getRegions(name).size(); }
       case "scan" -> { return scan(table, number, false); }
       case "fill" -> {

@@ -221,8 +221,10 @@ public final class RandomCalls {
         () -> admin.createTable(descriptor(name, 2), SPLITS), () -> table.put(new Put(bytes("c")).addColumn(bytes("h"), null, 1, value())),
         () -> admin.addColumnFamily(name, extra.build()), () -> table.put(new Put(bytes("c")).addColumn(bytes("h"), null, ++now, bytes("x"))),
         () -> table.incrementColumnValue(bytes("c"), bytes("h"), bytes(""), 1), () -> table.put(put(bytes("c"))), () -> admin.flush(name),
+        () -> admin.flush(name, bytes("none")),
         () -> admin.modifyColumnFamily(name, extra.setMinVersions(0).build()), () -> admin.deleteColumnFamily(name, bytes("h")),
         () -> admin.deleteTable(name), () -> admin.deleteNamespace("shop"), () -> admin.disableTable(name), () -> admin.truncateTable(name, true),
+        () -> table.put(put(bytes("c"))), () -> admin.disableTable(name), () -> admin.truncateTable(name, false),
         () -> table.put(put(bytes("c"))), () -> table.delete(new Delete(bytes("c"))), () -> admin.disableTable(name), () -> admin.deleteTable(name),
         () -> admin.deleteNamespace("shop"));
     for (Action step : steps) {

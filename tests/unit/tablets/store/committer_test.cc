@@ -78,6 +78,11 @@ TEST_F(CommitterTest, AWriteThatNeedsATableFileIsDeclinedAndDoesNotStartFromZero
   EXPECT_EQ(CommitAlone(NewIncrement("a")), 2U);
 }
 
+TEST_F(CommitterTest, IncrementsOfHbaseInOneMillisecondKeepTheirVersions) {
+  for (const char* nonce : {"first", "second"}) CommitAlone(NewIncrement("a", nonce));
+  EXPECT_EQ(Read({}).at("a").size(), 2U);
+}
+
 TEST_F(CommitterTest, ARepeatedNonceCountsOnceUntilItExpires) {
   Committer committer(*log_, clock_);
   for (const char* nonce : {"first", "other", "first"}) Submit(committer, NewIncrement("a", nonce));
