@@ -3,7 +3,7 @@ from __future__ import annotations
 
 import subprocess
 import tempfile
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from pathlib import Path
 
@@ -29,7 +29,7 @@ def configuration_for(cluster: LocalCluster) -> Path:
 
 
 @contextmanager
-def real_hbase(*jvm_options: str, hdfs: str = "") -> Iterator[tuple[Path, int]]:
+def real_hbase(*jvm_options: str, hdfs: str = "", settings: Mapping[str, object] | None = None) -> Iterator[tuple[Path, int]]:
     """Runs a master, a region server and ZooKeeper in one process, and yields its clients' configuration and the process ID.
 
     It uses local files, or else the URL `hdfs`, on which it syncs its log.
@@ -42,7 +42,7 @@ def real_hbase(*jvm_options: str, hdfs: str = "") -> Iterator[tuple[Path, int]]:
             "hbase.zookeeper.quorum": "127.0.0.1", "hbase.zookeeper.property.clientPort": free_address().split(":")[1],
             "hbase.master.hostname": "localhost", "hbase.unsafe.regionserver.hostname": "localhost", "hbase.master.ipc.address": "127.0.0.1",
             "hbase.regionserver.ipc.address": "127.0.0.1", "hbase.master.info.port": -1, "hbase.regionserver.info.port": -1,
-            "zookeeper.session.timeout.localHBaseCluster": 40_000})
+            "zookeeper.session.timeout.localHBaseCluster": 40_000, **(settings or {})})
         command = maven.java(f"{configuration}:{libraries()}", *JVM_OPTIONS, *jvm_options, "org.apache.hadoop.hbase.master.HMaster", "start",
                              quick_start=not jvm_options)
         with log.open("w") as output, subprocess.Popen(command, stdout=output, stderr=output) as server:

@@ -20,7 +20,8 @@ from local_cluster import BIN, LocalCluster, set_flags
 from waiting import wait_until
 
 TABLETS = 12
-CACHE_MIB = 768
+CACHE_MIB = int(os.environ.get("TUSK_BENCH_CACHE_MIB", "768"))
+HEAP_MIB = max(1920, CACHE_MIB * 5 // 2)
 NOT_COUNTED = ("compiler", "client", "others")
 
 
@@ -146,9 +147,11 @@ def tusk_with_java_client(subnet: str, servers: int) -> Iterator[Contestant]:
 
 @contextmanager
 def hbase(hdfs: RealHdfs | None = None) -> Iterator[Contestant]:
-    """Its log is synced only on an HDFS, and its block cache gets 40 % of the heap."""
-    heap = [f"-Xm{bound}{CACHE_MIB * 5 // 2}m" for bound in "sx"]
-    with (apache_hbase.real_hbase("-XX:+UseParallelGC", "-XX:-UseDynamicNumberOfCompilerThreads", *heap, hdfs=hdfs.url if hdfs else "") as (configuration, pid),
+    """Its log is synced only on an HDFS."""
+    heap = [f"-Xm{bound}{HEAP_MIB}m" for bound in "sx"]
+    cache = {"hfile.block.cache.size": CACHE_MIB / HEAP_MIB}
+    with (apache_hbase.real_hbase("-XX:+UseParallelGC", "-XX:-UseDynamicNumberOfCompilerThreads", *heap, hdfs=hdfs.url if hdfs else "",
+                                  settings=cache) as (configuration, pid),
           running(java_load(configuration)) as client):
         yield Contestant(client, {pid: "hbase"} | {daemon.pid: "hdfs" for daemon in (hdfs.daemons.values() if hdfs else ())})
 
