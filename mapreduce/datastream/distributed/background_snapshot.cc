@@ -80,15 +80,24 @@ Status BackgroundSnapshot::Begin(Task* task, const std::string& path) {
 
 Status BackgroundSnapshot::Write(int from, const std::string& path, const std::function<Status(const WriteBytes&)>& copy_cold) {
   TUSK_ASSIGN(const auto file, files_.Create(path));
+  // The syncs of the stream's batches wait behind all that the disks have queued, so a snapshot queues only one piece.
+  size_t unsynced_bytes = 0;
+  const auto append = [&](std::string_view bytes) -> Status {
+    TUSK_TRY(file->Append(bytes));
+    unsynced_bytes += bytes.size();
+    if (unsynced_bytes < kPieceBytes) return OkStatus();
+    unsynced_bytes = 0;
+    return file->Sync();
+  };
   std::vector<char> piece(kPieceBytes);
   while (true) {
     const ssize_t count = ::read(from, piece.data(), piece.size());
     if (count < 0 && errno == EINTR) continue;
     if (count < 0) return FromErrno(errno, "cannot read a snapshot");
     if (count == 0) break;
-    TUSK_TRY(file->Append({piece.data(), static_cast<size_t>(count)}));
+    TUSK_TRY(append({piece.data(), static_cast<size_t>(count)}));
   }
-  TUSK_TRY(copy_cold([&](std::string_view bytes) { return ending_ ? Cancelled("the task ends") : file->Append(bytes); }));
+  TUSK_TRY(copy_cold([&](std::string_view bytes) { return ending_ ? Cancelled("the task ends") : append(bytes); }));
   return file->Close();
 }
 
