@@ -15,6 +15,8 @@ constexpr int kPatienceMs = 20'000;  // with a broker, when the stream cannot be
 constexpr int kLookMs = 2'000;       // the same, when it has begun
 // librdkafka has a limit for each partition, so the budget of a source is divided among them, whichever tasks read them.
 constexpr size_t kSourceBufferBytes = 128 << 20, kMinBufferShares = 8, kMinPartitionBufferBytes = 16 << 10;
+// The limit of a fetch counts compressed bytes, and librdkafka expands all that it has fetched.
+constexpr size_t kExpectedCompression = 64;
 // librdkafka counts only the values, and needs about this much more for a record.
 constexpr size_t kBytesPerBufferedRecord = 256;
 
@@ -81,7 +83,7 @@ class KafkaSource final : public Source<KafkaRecord> {
     settings.defaults = {{"check.crcs", "true"},
                          {"queued.max.messages.kbytes", std::to_string(share >> 10)},
                          {"queued.min.messages", std::to_string(share / kBytesPerBufferedRecord)},
-                         {"max.partition.fetch.bytes", std::to_string(std::min<size_t>(share / 4, 1 << 20))},
+                         {"max.partition.fetch.bytes", std::to_string(std::min<size_t>(share / kExpectedCompression, 1 << 20))},
                          {"fetch.error.backoff.ms", "50"},
                          {"reconnect.backoff.max.ms", "1000"},
                          {"client.id", "tusk"}};

@@ -22,8 +22,8 @@ Status InvalidKafkaTable(const std::string& what, const std::string& hint) {
 
 // Other properties of librdkafka name local files, libraries and commands, which a SQL user must not choose for the gateway.
 constexpr auto kAllowedKafkaProperties = std::to_array<std::string_view>(
-    {"client.id", "security.protocol", "sasl.mechanism", "sasl.username", "sasl.password", "ssl.ca.pem", "ssl.certificate.pem",
-     "ssl.key.pem", "ssl.key.password", "ssl.endpoint.identification.algorithm"});
+    {"client.id", "max.partition.fetch.bytes", "security.protocol", "sasl.mechanism", "sasl.username", "sasl.password",
+     "ssl.ca.pem", "ssl.certificate.pem", "ssl.key.pem", "ssl.key.password", "ssl.endpoint.identification.algorithm"});
 
 Status CheckKafkaProperties(std::map<std::string, std::string> properties) {
   std::string allowed;

@@ -62,6 +62,14 @@ TEST_F(KafkaOutage, LastsWhileFetchesFailAndLosesNoRecord) {
   EXPECT_TRUE(ReadUntil([this] { return values == "ab" && source->Outage().empty(); })) << values << source->Outage();
 }
 
+TEST_F(KafkaOutage, ALoginThatBreaksIsNoWrongPassword) {
+  KafkaEvents events;
+  events.OnError(RD_KAFKA_RESP_ERR__AUTHENTICATION, "SASL PLAIN mechanism handshake failed: Local: Broker transport failure");
+  EXPECT_EQ(events.TakeLoginFailure(producer.get()), OkStatus());
+  events.OnError(RD_KAFKA_RESP_ERR__AUTHENTICATION, "SASL authentication error: Invalid username or password");
+  EXPECT_EQ(events.TakeLoginFailure(producer.get()).code(), Code::kPermissionDenied);
+}
+
 // This partition has no reader, because the mock of librdkafka 2.8 crashes on a fetch without a leader.
 TEST_F(KafkaOutage, NamesAPartitionWithoutALeader) {
   ASSERT_EQ(rd_kafka_mock_partition_set_leader(broker, "events", 1, -1), RD_KAFKA_RESP_ERR_NO_ERROR);
