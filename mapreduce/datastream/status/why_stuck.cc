@@ -129,6 +129,8 @@ std::string ExplainMissingResults(const StreamStatus& status) {
            (waiting->watermark_ms ? "is at " + std::to_string(*waiting->watermark_ms) + " ms" : "has no value yet") +
            "; only records with later event times, or the end of the input, move it";
   }
+  if (status.starts > (status.batch == 0 ? 1 : 0))
+    text += "; it has restarted and finished no batch since, and `tusk stream logs` shows what ended it";
   const std::string missing = DescribeMissingRecords(status.dropped_late_records, status.lost_records);
   return missing.empty() ? text : text + "; " + missing;
 }

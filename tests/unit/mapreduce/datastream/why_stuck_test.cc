@@ -29,6 +29,13 @@ TEST(WhyStuck, SaysThatNothingIs) {
   EXPECT_EQ(WhyStuck({}).kind, Kind::kNothing);
 }
 
+TEST(WhyStuck, MentionsARestartUntilTheNextBatch) {
+  StreamStatus status = Running();
+  EXPECT_THAT(WhyStuck(status).sentence, ::testing::Not(HasSubstr("restarted")));
+  status.starts = 1;
+  EXPECT_THAT(WhyStuck(status).sentence, HasSubstr("restarted"));
+}
+
 TEST(WhyStuck, SaysThatTheSourcesGiveNothing) {
   StreamStatus status = Running();
   status.last_batch_ms = kNow - 60'000;
