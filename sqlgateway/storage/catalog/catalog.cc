@@ -87,8 +87,8 @@ std::string SequenceFolder(const std::string& folder, const std::string& id) { r
 
 bool IsLeftOver(const dfs::FileStatus& folder, const std::set<std::string>& sequences, int64_t now_ms) {
   const std::string name = NameOf(folder);
-  const bool unused =
-      name.starts_with(kTemporaryFolder) || (name.starts_with(kSequenceFolder) && !sequences.contains(folder.path));
+  const bool unused = name.starts_with(kTemporaryFolder) || name.starts_with(".query-") ||
+                      (name.starts_with(kSequenceFolder) && !sequences.contains(folder.path));
   return unused && folder.modified_ms < now_ms - 7 * kDayMillis;
 }
 

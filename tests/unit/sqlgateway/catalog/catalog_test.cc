@@ -71,6 +71,8 @@ TEST(IsLeftOver, KnowsWhatNobodyUsesForAWeek) {
   };
   EXPECT_TRUE(left("/w/.temporary-1", 8));
   EXPECT_FALSE(left("/w/.temporary-1", 6));
+  EXPECT_TRUE(left("/w/.query-1", 8));
+  EXPECT_FALSE(left("/w/.query-1", 6));
   EXPECT_FALSE(left("/w/public", 8));
   EXPECT_FALSE(left("/w/.sequence-1", 8));
   EXPECT_TRUE(left("/w/.sequence-2", 8));
