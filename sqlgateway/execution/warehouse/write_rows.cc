@@ -25,13 +25,22 @@ std::string Fail(const SqlError& error, const std::string& type) {
   return FormatSql("CAST(error({}) AS {})", SqlString(EncodeSqlError(error)), RawSql(type));
 }
 
+bool IsBareNumeric(const types::Type& type) {
+  return type.oid == types::oid::kNumeric && type.modifier < 0 && type.engine_type.empty();
+}
+
+// The engine's cast between two DECIMAL types would round an exact value without an error.
+std::string WithoutRounding(const tables::Field& field, const std::string& value) {
+  if (KeepsScale(field)) return "CAST(" + value + " AS TUSK_NUMERIC)";
+  return IsBareNumeric(ColumnType(field)) ? "tusk_store_numeric(" + value + ")" : value;
+}
+
 // Converts a value of any type as an assignment does. It is an error if the column would have to round it.
 std::string LoadedValue(const std::string& value, const types::Type& type) {
   std::string fitted = FitCall(value, type);
   if (type.is_array() && type.oid != types::oid::kEngine)
     fitted = "tusk_array_dimensions(" + fitted + ", " + std::to_string(type.dimensions) + ")";
-  const bool is_bare_numeric = type.oid == types::oid::kNumeric && type.modifier < 0 && type.engine_type.empty();
-  if (!is_bare_numeric) return fitted;
+  if (!IsBareNumeric(type)) return fitted;
   return type.is_array() ? FormatSql("tusk_store_numeric({})", RawSql(fitted))
                          : WithKeptScale(FormatSql("CAST({} AS TUSK_NUMERIC)", RawSql(fitted)));
 }
@@ -190,7 +199,7 @@ std::string FittedRows(const Target& target, const std::string& query) {
   std::vector<std::string> values;
   std::string names;
   for (size_t i = 0; i < target.snapshot->metadata.fields.size(); ++i) {
-    values.push_back("s.c" + std::to_string(i));
+    values.push_back(WithoutRounding(target.snapshot->metadata.fields[i], "s.c" + std::to_string(i)));
     names += (i == 0 ? "c" : ", c") + std::to_string(i);
   }
   return "SELECT " + FittedColumns(target, values) + " FROM (" + query + ") AS s(" + names + ")";

@@ -22,7 +22,11 @@ int MostDecimalsOf(const Value& value) {
   // Keys of 38 digits are compared with long integers and parameters, which must go on skipping files.
   const bool may_be_key =
       value.form == Value::Form::kParameter || (value.is_constant && value.sql.find_first_of(".-") == std::string::npos);
-  return may_be_key ? 0 : kScaleOfStoredForm;
+  if (may_be_key) return 0;
+  const size_t point = value.is_constant ? value.sql.find('.') : std::string::npos;
+  if (point == std::string::npos) return kScaleOfStoredForm;
+  const size_t end = std::min(value.sql.find_first_not_of("0123456789", point + 1), value.sql.size());
+  return std::max(static_cast<int>(end - point - 1), kScaleOfStoredForm);
 }
 
 }  // namespace
