@@ -10,7 +10,7 @@ Statement Parser::ParseStatement() {
   RefuseAny({"add jar", "add jars", "create function", "create temporary function", "reload"}, "",
             "Tusk runs no Java code. Write the function as an expression, or as a streaming job.");
   RefuseAny({"update", "delete from", "merge", "grant", "revoke", "create role", "drop role", "set role",
-             "create materialized view", "drop materialized view", "alter materialized view"},
+             "create materialized view", "drop materialized view", "alter materialized view", "wait for view"},
             "In Hive's language, ", "Run the statement with tusk sql, in PostgreSQL's language.");
   RefuseAny({"add file",       "add files",    "add archive",   "add archives",
              "delete jar",     "delete file",  "list",          "export table",
