@@ -16,7 +16,7 @@ from contextlib import ExitStack
 from pathlib import Path
 
 from local_cluster import LocalCluster
-from nexmark_queries import COMPARED, FLINK, LABELS, QUERIES, TABLES, TUSK
+from nexmark_queries import COMPARED, FLINK, LABELS, Q12, QUERIES, TABLES, TUSK
 
 NUMBERS = "(SELECT n, n * 48271 % 2147483647 * 48271 % 2147483647 AS r FROM generate_series({}::bigint, {}) AS n WHERE n % {} = 0) AS numbers"
 # It prints the process id of its JVM, and then runs the statements of each line of its input.
@@ -75,6 +75,19 @@ def tusk_seconds(cluster: LocalCluster, name: str, batches: int) -> float:
     return seconds
 
 
+def check_q12(cluster: LocalCluster, batches: int) -> None:
+    """A view cannot read the time of processing, so a default of a table records it. That load is not the view's, so q12 is not timed."""
+    cluster.sql("root", "CREATE TABLE arrivals (bidder bigint, ts timestamp DEFAULT clock_timestamp())",
+                f"CREATE MATERIALIZED VIEW results WITH (refresh = 'continuous') AS {Q12}", "WAIT FOR VIEW results")
+    for number in range(batches):
+        cluster.tusk("dfs", "-mv", f"/waiting/part{number}", "/events")
+        cluster.sql("root", "INSERT INTO arrivals (bidder) SELECT bidder FROM bids", "WAIT FOR VIEW results")
+        cluster.tusk("dfs", "-mv", f"/events/part{number}", "/waiting")
+    assert cluster.sql("root", f"SELECT count(*) FROM (TABLE results EXCEPT ALL {Q12})") == "0"
+    assert cluster.sql("root", "SELECT sum(n) FROM results") == cluster.sql("root", "SELECT count(*) FROM arrivals")
+    cluster.sql("root", "DROP TABLE arrivals CASCADE")
+
+
 class Flink(subprocess.Popen[str]):
     def __init__(self, python: Path, events: Path) -> None:
         super().__init__([python, "-c", FLINK_PROGRAM], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
@@ -101,7 +114,7 @@ class Flink(subprocess.Popen[str]):
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("queries", nargs="*", default=list(QUERIES))
+    parser.add_argument("queries", nargs="*", default=[*QUERIES, "q12"])
     parser.add_argument("--bin", type=Path, default=Path("build/release/bin"))
     parser.add_argument("--subnet", default="127.0.189")
     parser.add_argument("--bids", type=int, default=2_000_000)
@@ -122,6 +135,10 @@ def main() -> None:
         flink = stack.enter_context(Flink(options.flink, events)) if options.flink else None
         ratios = []
         for name in options.queries:
+            if name == "q12":
+                check_q12(cluster, len(firsts))
+                print(json.dumps({"query": name, "is_right": True}), flush=True)
+                continue
             figures = {"tusk_bids_per_core_second": round(options.bids / tusk_seconds(cluster, name, len(firsts)))}
             # A query that reads no bids can take less time than the subtracted cost of a job varies.
             if flink and (seconds := flink.seconds(name)) > MIN_FLINK_SECONDS:

@@ -1,6 +1,6 @@
 """The tables and queries of the Nexmark benchmark, by their numbers in its edition for Flink SQL.
 
-Three are missing. Flink cannot run q6, q14 calls Java, and q12 groups by the time of processing, which no query over tables has.
+Two are missing: Flink cannot run q6, and q14 calls Java. q12 takes the time at which a bid was stored as its time of processing.
 q10 writes no partitioned files, and q13 joins its static table like any other.
 """
 
@@ -72,5 +72,6 @@ QUERIES = {
     "q22": "SELECT auction, bidder, price, channel, {folders} FROM bids",
     "q23": f"SELECT b.*, name, city, state, p.extra AS profile, {AUCTION} FROM bids b JOIN people p ON p.id = bidder JOIN auctions a ON seller = bidder",
 }
+Q12 = tumbling("bidder, count(*) AS n", "arrivals", "bidder, ")
 # The columns that are compared with the query's, where ties or the rounding of a stored quotient leave others open.
 COMPARED = {"q4": "category, round(mean, 6)", "q9": "id, price, ts", "q18": "bidder, auction, ts", "q19": "auction, price, n"}
