@@ -4,7 +4,7 @@ if(TUSK_HAS_SQL)
   tusk_library(sqlgateway_view_plan
     SOURCES aggregate_plan.cc change_terms.cc group_keys.cc group_rewrites.cc join_keys.cc query_expansion.cc query_rewrites.cc query_shape.cc
       query_text.cc rank_plan.cc recomputed_keys_plan.cc state_tables.cc step_plan.cc step_splitter.cc view_options.cc view_plan.cc view_queries.cc
-      latest_offsets.cc view_position.cc view_state.cc
+      latest_offsets.cc staged_rows.cc view_position.cc view_state.cc
     DEPS tusk::common_base tusk::common_json tusk::sqlgateway_analyzer tusk::sqlgateway_dialect tusk::sqlgateway_view_discovery
       tusk::common_net tusk::common_process tusk::mapreduce_protocol tusk::sqlgateway_warehouse)
   tusk_library(sqlgateway_kafka_values SOURCES kafka_values.cc DEPS tusk::common_avro tusk::common_text tusk::sqlgateway_files)

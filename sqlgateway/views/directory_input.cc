@@ -44,7 +44,7 @@ class DirectoryInput final : public ViewInput {
     }
     for (const files::ListedFile& file : files_) {
       rows.after.bytes += file.status.length;
-      if (!committed.contains(file.status.path)) rows.appended_bytes += file.status.length;
+      if (!committed.contains(file.status.path)) rows.changed_bytes += file.status.length;
     }
     if (rows.needs_recomputation) {
       TUSK_ASSIGN(rows.after.rows, RowsOfFiles(queries.context(), files_));

@@ -190,7 +190,13 @@ class JoinKeyFinder {
     left.Append(right);
     if (join.is_natural) left.columns.clear();
     AddEqualities(join.quals, left, &equalities);
-    AddJoins(equalities, join.jointype == PG_QUERY__JOIN_TYPE__JOIN_INNER ? nullptr : &nullable);
+    const bool is_full = join.jointype == PG_QUERY__JOIN_TYPE__JOIN_FULL;
+    AddJoins(equalities, is_full || join.jointype == PG_QUERY__JOIN_TYPE__JOIN_INNER ? nullptr : &nullable);
+    if (is_full) {
+      plan_.is_full_join = right.occurrences.size() == 1 && left.occurrences.size() == 2 && plan_.joins.size() == 2;
+      // No column has the values of its input in all rows.
+      left.columns.clear();
+    }
     if (join.alias != nullptr) left.ApplyAlias(join.alias);
     return left;
   }

@@ -1,5 +1,6 @@
 #include "sqlgateway/views/joined_rows.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "common/base/try.h"
@@ -67,13 +68,12 @@ Result<Difference> JoinedRows::ChangeByClock() {
 }
 
 // The clock and then the occurrences move from old to new in turn, and each move contributes its own terms.
-Result<Difference> JoinedRows::Change(bool looks_up_partners) {
-  looks_up_partners_ = looks_up_partners;
+Result<Difference> JoinedRows::Change() {
   TUSK_ASSIGN(Difference sum, ChangeByClock());
   for (size_t i = 0; i < plan_.occurrences.size(); ++i) {
     const InputRows& input = InputOf(i);
     if (plan_.nullable.contains(i)) {
-      if (input.has_changed()) TUSK_TRY(AddTermsOfNullableSide(i, &sum));
+      if (input.has_changed()) TUSK_TRY(plan_.is_full_join ? AddTermsOfFullJoin(i, &sum) : AddTermsOfNullableSide(i, &sum));
       continue;
     }
     for (const bool adds : {true, false}) {
@@ -102,6 +102,21 @@ Status JoinedRows::AddTermsOfNullableSide(size_t changed, Difference* sum) {
   return AddTerm(text, std::move(term), &sum->added);
 }
 
+// The result for a key depends only on the rows of both sides that have it.
+Status JoinedRows::AddTermsOfFullJoin(size_t changed, Difference* sum) {
+  const InputRows& input = InputOf(changed);
+  const PlannedJoin& join = *std::ranges::find(plan_.joins, changed, &PlannedJoin::from);
+  const std::string affected = UnionOf(input.added, input.removed);
+  std::vector<LookupKey> own_keys = join.keys;
+  for (LookupKey& key : own_keys) key.value = key.probe;
+  Term term = TermAt(changed);
+  TUSK_ASSIGN(term.parts[join.to], RowsWithKeys(*term.versions[join.to], join.keys, WithoutNullKeys(affected, join)));
+  TUSK_ASSIGN(term.parts[changed], RowsWithKeys(input.before, own_keys, affected));
+  TUSK_TRY(AddTerm(plan_.rows, term, &sum->removed));
+  TUSK_ASSIGN(term.parts[changed], RowsWithKeys(input.after, own_keys, affected));
+  return AddTerm(plan_.rows, std::move(term), &sum->added);
+}
+
 Result<std::string> JoinedRows::RowsWithKeys(const InputVersion& version, const std::vector<LookupKey>& keys,
                                              const std::string& from) {
   TUSK_ASSIGN(const Probes probes, ProbesOf(queries_, keys, from));
@@ -110,7 +125,8 @@ Result<std::string> JoinedRows::RowsWithKeys(const InputVersion& version, const 
     TUSK_ASSIGN(const std::string candidates, lookup_.Candidates(queries_, *table, table->snapshot->files, probes));
     rows = UnionOf(ShownRows(table->snapshot->metadata, candidates), version.unstored);
   }
-  return queries_.Keep("SELECT * FROM " + probes.Filter(rows));
+  TUSK_ASSIGN(const KeptRows kept, queries_.Store("SELECT * FROM " + probes.Filter(rows)));
+  return kept.from;
 }
 
 Status JoinedRows::NarrowPartners(Term* term) {
@@ -132,7 +148,7 @@ Status JoinedRows::NarrowPartners(Term* term) {
 }
 
 Status JoinedRows::AddTerm(const std::string& text, Term term, std::optional<Relation>* sum) {
-  if (looks_up_partners_) TUSK_TRY(NarrowPartners(&term));
+  TUSK_TRY(NarrowPartners(&term));
   for (size_t i = 0; i < term.parts.size(); ++i)
     BindOccurrence(i, term.parts[i].empty() ? term.versions[i]->rows : term.parts[i]);
   TUSK_ASSIGN(Relation rows, queries_.Analyze(text));

@@ -22,14 +22,14 @@ class JoinedRows {
   JoinedRows(ViewQueries& queries, RowLookup& lookup, const StepPlan& plan, const std::vector<InputRows>& sources)
       : queries_(queries), lookup_(lookup), plan_(plan), sources_(sources) {}
 
+  const std::vector<InputRows>& sources() const { return sources_; }
   const InputRows& InputOf(size_t occurrence) const { return sources_[plan_.occurrences[occurrence].source]; }
   void BindOccurrence(size_t occurrence, const std::string& rows);
 
   Result<Relation> All();
   // Returns at least the rows that have these keys of the state. `keys` is a FROM item with a column for each of them.
   Result<Relation> OfKeys(const std::string& keys);
-  // A job cannot read the temporary tables that lookups make.
-  Result<Difference> Change(bool looks_up_partners);
+  Result<Difference> Change();
 
  private:
   // For each occurrence, the version of its input, and the part of it that is needed. An empty text stands for all of it.
@@ -45,12 +45,12 @@ class JoinedRows {
   Status AddTerm(const std::string& text, Term term, std::optional<Relation>* sum);
   Result<Difference> ChangeByClock();
   Status AddTermsOfNullableSide(size_t changed, Difference* sum);
+  Status AddTermsOfFullJoin(size_t changed, Difference* sum);
 
   ViewQueries& queries_;
   RowLookup& lookup_;
   const StepPlan& plan_;
   const std::vector<InputRows>& sources_;
-  bool looks_up_partners_ = true;
 };
 
 }  // namespace tusk::sql::views

@@ -62,6 +62,19 @@ void DeleteWrittenFiles(warehouse::Context& context) {
   }
 }
 
+// A small change may be in a temporary table, which the tasks of a large step cannot read.
+Status StageSmallChanges(ViewQueries& queries, const StepPlan& step, std::vector<InputRows>* sources) {
+  for (const Occurrence& occurrence : step.occurrences) {
+    InputRows& source = (*sources)[occurrence.source];
+    for (std::string* rows : {&source.added, &source.removed}) {
+      if (rows->empty() || queries.RunnerFor(source.changed_bytes)) continue;
+      TUSK_ASSIGN(const KeptRows staged, queries.StoreSmall("SELECT * FROM " + *rows));
+      *rows = staged.from;
+    }
+  }
+  return OkStatus();
+}
+
 // A wrong position would make every later micro-batch wrong, so it is checked before its commit.
 Status CheckPositionInvariants(const std::string& view, const ViewPosition& before, const ViewPosition& next) {
   Invariants check("the view " + view);
@@ -236,6 +249,10 @@ Result<std::vector<InputRows>> Maintainer::ReadInputs(ViewQueries& queries, bool
 
 Status Maintainer::Compute(warehouse::Context& context, bool recomputes, ViewPosition* next) {
   ViewQueries queries(context);
+  if (runner_for_) {
+    queries.UseJobs(std::bind_front(runner_for_, std::ref(context), SessionSettingsOf(options_)),
+                    directory_ + "/" + std::string(kScratchPrefix) + "rows-" + context.id);
+  }
   // An enum may have got new labels.
   for (const PlannedInput& input : plan_.inputs) {
     for (const analyzer::RelationColumn& column : input.relation.columns) {
@@ -256,9 +273,8 @@ Status Maintainer::Compute(warehouse::Context& context, bool recomputes, ViewPos
 }
 
 Status Maintainer::RunSteps(ViewQueries& queries, std::vector<InputRows> sources, bool rebuilds, ViewPosition* next) {
-  const RunnerForBytes runner_for = [&](uint64_t bytes) {
-    return cluster_ == nullptr ? nullptr : cluster_->RunnerFor(queries.context(), SessionSettingsOf(options_), bytes);
-  };
+  // Tasks cannot read this process's indexes.
+  RowLookup scans({.min_rows = UINT64_MAX});
   StepProgress progress;
   std::vector<Watermark> watermarks;
   for (size_t i = 0; i < plan_.steps.size(); ++i) {
@@ -273,8 +289,10 @@ Status Maintainer::RunSteps(ViewQueries& queries, std::vector<InputRows> sources
     progress.watermark_us = next->step_watermarks_us.contains(i) ? next->step_watermarks_us[i]
                             : step.watermark                     ? next->watermark_us
                                                                  : Watermark();
-    MicroBatch batch(queries, lookup_, step, sources, std::move(output), std::move(state), &progress);
-    TUSK_TRY(rebuilds ? batch.Rebuild(runner_for) : batch.ApplyChanges(runner_for));
+    queries.ExpectBytes(rebuilds ? 0 : BytesToApply(queries, step, sources));
+    if (queries.runner()) TUSK_TRY(StageSmallChanges(queries, step, &sources));
+    MicroBatch batch(queries, queries.runner() ? scans : lookup_, step, sources, std::move(output), std::move(state), &progress);
+    TUSK_TRY(rebuilds ? batch.Rebuild() : batch.ApplyChanges());
     if (step.watermark) watermarks.push_back(progress.watermark_us);
     if (progress.watermark_us && plan_.steps.size() > 1) next->step_watermarks_us[i] = *progress.watermark_us;
     if (is_last) break;
@@ -336,7 +354,7 @@ Status Maintainer::DeleteUnused() {
   for (const dfs::FileStatus& entry : entries) {
     const std::string_view name = dfs::PathName(entry.path);
     if (name.starts_with(kScratchPrefix) || HasNumberBelow(name, kPositionPrefix, batch_))
-      TUSK_TRY(files.Delete(entry.path, false, dfs::Trash::kSkip).status());
+      TUSK_TRY(files.Delete(entry.path, true, dfs::Trash::kSkip).status());
     // A plan that was begun before the last micro-batch, and is not that one's, can never be committed again.
     if (!is_paused_ && !has_new_plan_ && name != position_.plan_directory &&
         HasNumberBelow(name.substr(0, name.rfind('-')), kPlanPrefix, batch_))

@@ -8,13 +8,13 @@
 // Thread:     that of the warehouse.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <string>
 #include <vector>
 
 #include "common/base/clock.h"
 #include "sqlgateway/execution/warehouse/warehouse.h"
-#include "sqlgateway/views/cluster_queries.h"
 #include "sqlgateway/views/view_input.h"
 #include "sqlgateway/views/view_waiters.h"
 
@@ -26,8 +26,9 @@ class Maintainer {
   static Result<std::unique_ptr<Maintainer>> Open(warehouse::Warehouse& warehouse, const dialect::Name& name,
                                                   IndexPolicy policy = {}, const Clock& clock = Clock::System());
 
-  // It outlives the maintainer. Without it, no step runs as a job.
-  void UseCluster(const ClusterQueries* cluster) { cluster_ = cluster; }
+  // This is like ClusterQueries::RunnerFor. Without it, no step runs as a job.
+  using RunnerFor = std::function<warehouse::WriteRunner(warehouse::Context&, const std::string& time_zone, uint64_t bytes)>;
+  void UseJobs(RunnerFor runner_for) { runner_for_ = std::move(runner_for); }
 
   // Commits a micro-batch if an input has changed, and returns whether it has. With `prefers_recomputation`, the micro-batch
   // reads all rows of the inputs, provided that they can all be read again.
@@ -76,7 +77,7 @@ class Maintainer {
   // When the clock was last applied, which is committed only if it has changed a row.
   int64_t ticked_ms_ = 0;
   ViewWaiters waiters_{directory_};
-  const ClusterQueries* cluster_ = nullptr;
+  RunnerFor runner_for_;
   ViewPlan plan_;
   RowLookup lookup_;
   std::vector<std::unique_ptr<ViewInput>> inputs_;

@@ -9,6 +9,24 @@
 #include "sqlgateway/views/row_difference.h"
 
 namespace tusk::sql::views {
+namespace {
+
+bool NeedsAllRows(const ViewQueries& queries, const StepPlan& plan, const std::vector<InputRows>& sources) {
+  for (size_t i = 0; i < plan.occurrences.size(); ++i) {
+    if (sources[plan.occurrences[i].source].has_changed() && plan.IsRecomputedBy(i)) return true;
+  }
+  return plan.reads_clock && plan.entering_rows.empty() && queries.has_clock_moved();
+}
+
+}  // namespace
+
+uint64_t BytesToApply(const ViewQueries& queries, const StepPlan& plan, const std::vector<InputRows>& sources) {
+  const bool needs_all = NeedsAllRows(queries, plan, sources);
+  uint64_t bytes = 0;
+  for (const Occurrence& occurrence : plan.occurrences)
+    bytes += needs_all ? sources[occurrence.source].after.bytes : sources[occurrence.source].changed_bytes;
+  return bytes;
+}
 
 Result<Relation> MicroBatch::ComputeAll() {
   progress_.was_recomputed = true;
@@ -24,23 +42,13 @@ Result<Relation> MicroBatch::StateInFiles(const std::vector<tables::DataFile>& f
   return WithoutPlaces(queries_, *plan_.keyed, placed);
 }
 
-// The files are never committed, so the next vacuum deletes them.
-Result<Relation> MicroBatch::StateByJob(const Relation& rows) {
-  TUSK_ASSIGN(const Relation state, StateOfRows(queries_, *plan_.keyed, rows));
-  TUSK_ASSIGN(const std::string stored, StoredState(queries_, *plan_.keyed, state, *state_));
-  TUSK_ASSIGN(warehouse::Written written,
-              warehouse::WriteRows(queries_.context(), *state_, stored, warehouse::kLoadOptions, runner_));
-  std::ranges::sort(written.files, {}, &tables::DataFile::path);
-  return StateInFiles(written.files);
-}
-
-Status MicroBatch::Rebuild(const RunnerForBytes& runner_for) {
+Status MicroBatch::Rebuild() {
   uint64_t bytes = 0;
   for (size_t i = 0; i < plan_.occurrences.size(); ++i) bytes += rows_.InputOf(i).after.bytes;
   TUSK_ASSIGN(Relation rows, ComputeAll());
   if (plan_.keyed) {
     TUSK_ASSIGN(const std::string stored, StoredState(queries_, *plan_.keyed, rows, *state_));
-    TUSK_TRY(ReplaceRows(queries_.context(), *state_, stored, runner_for(bytes)));
+    TUSK_TRY(ReplaceRows(queries_.context(), *state_, stored, queries_.RunnerFor(bytes)));
     if (!plan_.stores_output) return OkStatus();
     TUSK_ASSIGN(const tables::SnapshotPtr written, WithOwnChanges(*state_));
     TUSK_ASSIGN(const Relation state, StateInFiles(written->files));
@@ -52,7 +60,7 @@ Status MicroBatch::Rebuild(const RunnerForBytes& runner_for) {
               plan_.output_fields.empty() ? WithResultTypes(queries_.context().engine, output_, query) : output_);
   if (table.snapshot->metadata != output_.snapshot->metadata)
     warehouse::ChangeMetadata(queries_.context(), output_, table.snapshot->metadata, "REFRESH");
-  return ReplaceRows(queries_.context(), table, warehouse::FittedRows(table, query.sql), runner_for(bytes));
+  return ReplaceRows(queries_.context(), table, warehouse::FittedRows(table, query.sql), queries_.RunnerFor(bytes));
 }
 
 Status MicroBatch::Recompute() {
@@ -91,7 +99,7 @@ Result<InputRows> MicroBatch::AsSource() {
   const auto shown = [this](const std::string& rows) {
     return rows.empty() ? rows : ShownRows(output_.snapshot->metadata, rows);
   };
-  InputRows source{.added = shown(change_.added), .removed = shown(change_.removed)};
+  InputRows source{.added = shown(change_.added), .removed = shown(change_.removed), .changed_bytes = change_.bytes};
   TUSK_ASSIGN(const tables::SnapshotPtr written, WithOwnChanges(plan_.stores_output ? output_ : *state_));
   if (plan_.stores_output) {
     source.before = VersionOf(queries_.context(), output_);
@@ -105,15 +113,9 @@ Result<InputRows> MicroBatch::AsSource() {
   return source;
 }
 
-Status MicroBatch::ApplyChanges(const RunnerForBytes& runner_for) {
-  uint64_t appended_bytes = 0;
-  if (plan_.reads_clock && plan_.entering_rows.empty() && queries_.has_clock_moved()) return Recompute();
-  for (size_t i = 0; i < plan_.occurrences.size(); ++i) {
-    if (rows_.InputOf(i).has_changed() && plan_.IsRecomputedBy(i)) return Recompute();
-    appended_bytes += rows_.InputOf(i).appended_bytes;
-  }
-  runner_ = runner_for(appended_bytes);
-  TUSK_ASSIGN(Difference rows, rows_.Change(!runner_));
+Status MicroBatch::ApplyChanges() {
+  if (NeedsAllRows(queries_, plan_, rows_.sources())) return Recompute();
+  TUSK_ASSIGN(Difference rows, rows_.Change());
   if (!plan_.keyed) return ApplyToOutput(rows);
   Watermark watermark = progress_.watermark_us;
   if (const auto& plan = plan_.watermark; plan && !rows_.InputOf(plan->occurrence).added.empty()) {
@@ -122,7 +124,7 @@ Status MicroBatch::ApplyChanges(const RunnerForBytes& runner_for) {
   }
   TUSK_ASSIGN(rows.removed, queries_.UnlessEmpty(rows.removed));
   if (!rows.added && !rows.removed) return OkStatus();
-  if (rows.removed || runner_ || plan_.watermark || !plan_.keyed->is_rewritable || !IsSmall(*state_) ||
+  if (rows.removed || queries_.runner() || plan_.watermark || !plan_.keyed->is_rewritable || !IsSmall(*state_) ||
       (plan_.stores_output && !IsSmall(output_)))
     return ApplyToState(rows, watermark);
   return RewriteSmallState(*rows.added);
@@ -163,12 +165,13 @@ Status MicroBatch::ApplyToOutput(const Difference& result) {
     TUSK_ASSIGN(const std::string removed, result.added ? queries_.StoredForm(*result.removed, output_) : first);
     return ChangeOutput(result.added ? first : "SELECT * FROM (" + first + ") WHERE false", removed);
   }
-  if (plan_.output_fields.empty()) return AppendRows(queries_.context(), output_, first, plan_.keyed ? nullptr : runner_);
-  TUSK_ASSIGN(const std::string kept, queries_.Keep(first));
-  TUSK_ASSIGN(const uint64_t count, queries_.CountRows(kept));
+  if (plan_.output_fields.empty()) return AppendRows(queries_.context(), output_, first, queries_.runner());
+  TUSK_ASSIGN(const KeptRows kept, queries_.Store(first));
+  TUSK_ASSIGN(const uint64_t count, queries_.CountRows(kept.from));
   if (count == 0) return OkStatus();
-  change_.added = kept;
-  return plan_.stores_output ? AppendRows(queries_.context(), output_, "SELECT * FROM " + kept) : OkStatus();
+  change_ = {.added = kept.from, .bytes = kept.bytes};
+  return plan_.stores_output ? AppendRows(queries_.context(), output_, "SELECT * FROM " + kept.from, queries_.runner())
+                             : OkStatus();
 }
 
 }  // namespace tusk::sql::views

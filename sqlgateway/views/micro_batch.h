@@ -4,7 +4,6 @@
 // Errors: SQL errors. Thread: that of the ViewQueries.
 #pragma once
 
-#include <functional>
 #include <optional>
 #include <vector>
 
@@ -21,8 +20,8 @@ struct StepProgress {
   bool was_recomputed = false;
 };
 
-// Returns who runs a query over so many bytes, or nothing for the engine of this process.
-using RunnerForBytes = std::function<warehouse::WriteRunner(uint64_t bytes)>;
+// Returns about how many bytes the step has to read for the changes of its sources.
+uint64_t BytesToApply(const ViewQueries& queries, const StepPlan& plan, const std::vector<InputRows>& sources);
 
 class MicroBatch {
  public:
@@ -38,8 +37,8 @@ class MicroBatch {
         progress_(*progress) {}
 
   // Computes the step from all rows of its sources, without relying on what is stored.
-  Status Rebuild(const RunnerForBytes& runner_for);
-  Status ApplyChanges(const RunnerForBytes& runner_for);
+  Status Rebuild();
+  Status ApplyChanges();
   // Afterwards, this returns the output of a step that is not the last.
   Result<InputRows> AsSource();
 
@@ -47,7 +46,6 @@ class MicroBatch {
   // Returns all rows, or all of the state if there is one.
   Result<Relation> ComputeAll();
   Result<Relation> StateInFiles(const std::vector<tables::DataFile>& files);
-  Result<Relation> StateByJob(const Relation& rows);
   Status Recompute();
   Result<Relation> StateOfKeys(const Relation& keys);
   Result<Relation> MergeState(const Relation& before, const std::optional<Relation>& delta,
@@ -82,8 +80,6 @@ class MicroBatch {
   StepProgress& progress_;
   const Watermark earlier_watermark_ = progress_.watermark_us;
   NetChange change_;
-  // It is set if the step is large enough for jobs.
-  warehouse::WriteRunner runner_;
 };
 
 }  // namespace tusk::sql::views

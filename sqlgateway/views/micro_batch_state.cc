@@ -14,8 +14,7 @@ Result<std::optional<Relation>> MicroBatch::PartialStates(const Difference& rows
   const KeyedPlan& plan = *plan_.keyed;
   std::optional<Relation> states;
   if (rows.added) {
-    const bool takes_job = runner_ && !rows.removed && plan.recomputation.empty();
-    TUSK_ASSIGN(states, takes_job ? StateByJob(*rows.added) : queries_.Apply(plan.partial, kRowsName, *rows.added));
+    TUSK_ASSIGN(states, queries_.Apply(plan.partial, kRowsName, *rows.added));
   }
   if (rows.removed && !plan.retraction.empty()) {
     TUSK_ASSIGN(const Relation retracted, queries_.Apply(plan.retraction, kRowsName, *rows.removed));
@@ -132,9 +131,9 @@ Status MicroBatch::ApplyToState(const Difference& rows, Watermark watermark) {
   }
   TUSK_ASSIGN(const std::string added, StoredState(queries_, plan, after, *state_));
   if (affected_count == 0) {
-    TUSK_TRY(AppendRows(queries_.context(), *state_, added));
+    TUSK_TRY(AppendRows(queries_.context(), *state_, added, queries_.runner()));
   } else if (merges) {
-    TUSK_TRY(ExchangeRows(queries_.context(), *state_, "SELECT * FROM " + WithColumnNames(affected), added));
+    TUSK_TRY(ExchangeRows(queries_.context(), *state_, "SELECT * FROM " + WithColumnNames(affected), added, queries_.runner()));
   } else {
     // A window function leaves most rows of its partition as they were.
     TUSK_ASSIGN(const std::string removed, StoredState(queries_, plan, before, *state_));

@@ -80,7 +80,7 @@ Status QueryShape::CheckFromItem(const Node& item, Place place, bool may_be_sess
   if (item.node_case == PG_QUERY__NODE__NODE_RANGE_VAR && place == Place::kNullable) nullable_.insert(item.range_var->relname);
   if (item.node_case != PG_QUERY__NODE__NODE_JOIN_EXPR) return OkStatus();
   const PgQuery__JoinExpr& join = *item.join_expr;
-  if (join.jointype == PG_QUERY__JOIN_TYPE__JOIN_FULL) return CannotMaintain("it has a FULL JOIN");
+  if (join.jointype == PG_QUERY__JOIN_TYPE__JOIN_FULL) ++full_joins_;
   TUSK_TRY(CheckFromItem(*join.larg, join.jointype == PG_QUERY__JOIN_TYPE__JOIN_RIGHT ? Place::kNullable : place, false));
   return CheckFromItem(*join.rarg, join.jointype == PG_QUERY__JOIN_TYPE__JOIN_LEFT ? Place::kNullable : place, false);
 }

@@ -28,6 +28,7 @@ class QueryShape {
   // The names of the occurrences in which the rows are not linear.
   const std::set<std::string>& nullable() const { return nullable_; }
   const std::vector<dialect::WindowCall>& windows() const { return windows_; }
+  int full_joins() const { return full_joins_; }
 
  private:
   // A part is alone if neither it nor a query around it is joined.
@@ -42,6 +43,7 @@ class QueryShape {
   ViewQueries& queries_;
   std::set<std::string> nullable_;
   std::vector<dialect::WindowCall> windows_;
+  int full_joins_ = 0;
 };
 
 }  // namespace tusk::sql::views

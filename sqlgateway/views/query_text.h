@@ -39,8 +39,11 @@ Result<const Node*> OutputExpression(const Select& select, const Node& item);
 // Returns the FROM item, without an alias, whose rows a windowing function reads.
 std::string WindowSourceText(const dialect::WindowCall& window);
 
-// Marks a numeric as one that a table may round, as it does a quotient. A text does not keep that mark.
+// Marks a numeric as one that a table may round, as it does a quotient.
 std::string Inexact(const std::string& number);
+// These convert between a numeric and a text that keeps that mark.
+inline std::string MarkedText(const std::string& number) { return "tusk_marked_text(" + number + ")"; }
+inline std::string MarkedNumeric(const std::string& text) { return "tusk_marked_numeric(" + text + ")"; }
 size_t CountTokens(const std::string& text, std::string_view token);
 std::string FunctionNameOf(const PgQuery__FuncCall& call);
 std::optional<int64_t> IntegerIn(const Node* node);

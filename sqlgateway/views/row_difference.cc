@@ -1,18 +1,21 @@
 #include "sqlgateway/views/row_difference.h"
 
 #include <utility>
+#include <vector>
 
 #include "common/base/try.h"
+#include "common/text/delimited.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/changed_rows.h"
 #include "sqlgateway/execution/warehouse/data_files.h"
+#include "sqlgateway/views/query_text.h"
 
 namespace tusk::sql::views {
 namespace {
 
 constexpr const char* kViewOperation = "STREAMING UPDATE";
 
-// Returns a temporary table with the places of as many stored copies of each row as the change removes.
+// Returns a FROM item with the places of as many stored copies of each row as the change removes.
 Result<std::string> PlacesOfRows(ViewQueries& queries, RowLookup& lookup, const warehouse::Target& table,
                                  const NetChange& change) {
   std::vector<LookupKey> keys;
@@ -22,19 +25,24 @@ Result<std::string> PlacesOfRows(ViewQueries& queries, RowLookup& lookup, const 
         {column.sql(), FormatSql("CAST({} AS {})", column, RawSql(engine::EngineType(field.type))), field.type.starts_with('{')});
   }
   const std::string copies = kCopiesColumn;
+  // Numbering the rows would take all of them through one task, so a job tells them apart by their values.
+  const std::string number = queries.runner() ? "" : ", row_number() OVER () AS number";
+  const std::string identity = queries.runner() ? text::Join(NumberedColumns(keys.size(), "b.p")) : "b.number";
   TUSK_ASSIGN(const Probes probes, ProbesOf(queries, std::move(keys), change.counted + " WHERE " + copies + " < 0",
-                                            ", -" + copies + " AS copies, row_number() OVER () AS number"));
+                                            ", -" + copies + " AS copies" + number));
   TUSK_ASSIGN(const std::string candidates, lookup.Candidates(queries, table, table.snapshot->files, probes));
-  TUSK_ASSIGN(const std::string matches,
-              queries.Keep("SELECT a.tusk_file, a.file_row_number, b.number, b.copies FROM " + candidates + " AS a JOIN " +
-                           probes.values + " AS b ON " + probes.Condition()));
-  TUSK_ASSIGN(const std::vector<uint64_t> counts, queries.Numbers("count(*), count(DISTINCT number)", matches));
-  // Usually each row has one copy, and then there is nothing to choose.
-  if (counts[0] == counts[1] && counts[0] == change.removed_count) return matches;
-  TUSK_ASSIGN(const std::string chosen,
-              queries.Keep("SELECT * FROM " + matches + " QUALIFY row_number() OVER (PARTITION BY number) <= copies"));
-  TUSK_ASSIGN(const uint64_t found, queries.CountRows(chosen));
-  if (found == change.removed_count) return chosen;
+  std::string matches = candidates + " AS a JOIN " + probes.values + " AS b ON " + probes.Condition();
+  if (!queries.runner()) {
+    TUSK_ASSIGN(matches, queries.Keep("SELECT a.tusk_file, a.file_row_number, b.number, b.copies FROM " + matches));
+    TUSK_ASSIGN(const std::vector<uint64_t> counts, queries.Numbers("count(*), count(DISTINCT number)", matches));
+    // Usually each row has one copy, and then there is nothing to choose.
+    if (counts[0] == counts[1] && counts[0] == change.removed_count) return matches;
+    matches += " AS b";
+  }
+  TUSK_ASSIGN(const KeptRows chosen, queries.Store("SELECT tusk_file, file_row_number FROM " + matches +
+                                                   " QUALIFY row_number() OVER (PARTITION BY " + identity + ") <= b.copies"));
+  TUSK_ASSIGN(const uint64_t found, queries.CountRows(chosen.from));
+  if (found == change.removed_count) return chosen.from;
   return Refuse(
       sqlstate::kDataCorrupted,
       table.relation.folder + " lacks " + std::to_string(change.removed_count - found) + " rows that the view has to remove",
@@ -60,7 +68,7 @@ Status ReplaceRows(warehouse::Context& context, const warehouse::Target& table, 
 }
 
 Status ExchangeRows(warehouse::Context& context, const warehouse::Target& table, const std::string& places,
-                    const std::string& select) {
+                    const std::string& select, const warehouse::WriteRunner& runner) {
   const std::string file(warehouse::kOldFileColumn), row(warehouse::kOldRowColumn), kind(warehouse::kKindColumn);
   std::string nulls;
   for (const tables::Field& field : table.snapshot->metadata.fields)
@@ -68,7 +76,8 @@ Status ExchangeRows(warehouse::Context& context, const warehouse::Target& table,
   std::string changes =
       "SELECT tusk_file AS " + file + ", file_row_number AS " + row + ", 'd' AS " + kind + nulls + " FROM (" + places + ")";
   if (!select.empty()) changes += " UNION ALL SELECT NULL, NULL, 'i', * FROM (" + select + ")";
-  return warehouse::StoreChangedRows(context, table, {.rows = "(" + changes + ")", .operation = kViewOperation}).status();
+  return warehouse::StoreChangedRows(context, table, {.rows = "(" + changes + ")", .operation = kViewOperation, .runner = runner})
+      .status();
 }
 
 Result<NetChange> ApplyDifference(ViewQueries& queries, RowLookup& lookup, const warehouse::Target& table,
@@ -77,9 +86,9 @@ Result<NetChange> ApplyDifference(ViewQueries& queries, RowLookup& lookup, const
   const std::string fresh = change.added.empty() ? "" : "SELECT * FROM " + change.added;
   if (!change.removed.empty()) {
     TUSK_ASSIGN(const std::string places, PlacesOfRows(queries, lookup, table, change));
-    TUSK_TRY(ExchangeRows(queries.context(), table, "SELECT * FROM " + places, fresh));
+    TUSK_TRY(ExchangeRows(queries.context(), table, "SELECT * FROM " + places, fresh, queries.runner()));
   } else if (!fresh.empty()) {
-    TUSK_TRY(AppendRows(queries.context(), table, fresh));
+    TUSK_TRY(AppendRows(queries.context(), table, fresh, queries.runner()));
   }
   return change;
 }
@@ -93,11 +102,11 @@ Result<NetChange> ChangeRowsTo(ViewQueries& queries, RowLookup& lookup, const wa
 Result<NetChange> NetChangeOf(ViewQueries& queries, const tables::Metadata& table, const std::string& added,
                               const std::string& removed) {
   const std::string columns = warehouse::ColumnList(table), copies = kCopiesColumn;
-  NetChange change;
-  TUSK_ASSIGN(change.counted,
-              queries.Keep("SELECT * FROM (SELECT " + columns + ", CAST(sum(" + copies + ") AS BIGINT) AS " + copies +
-                           " FROM (SELECT " + columns + ", 1 AS " + copies + " FROM " + added + " UNION ALL SELECT " + columns +
-                           ", -1 FROM " + removed + ") GROUP BY " + columns + ") WHERE " + copies + " <> 0"));
+  TUSK_ASSIGN(const KeptRows kept,
+              queries.Store("SELECT * FROM (SELECT " + columns + ", CAST(sum(" + copies + ") AS BIGINT) AS " + copies +
+                            " FROM (SELECT " + columns + ", 1 AS " + copies + " FROM " + added + " UNION ALL SELECT " + columns +
+                            ", -1 FROM " + removed + ") GROUP BY " + columns + ") WHERE " + copies + " <> 0"));
+  NetChange change{.counted = kept.from, .bytes = kept.bytes};
   TUSK_ASSIGN(const std::vector<uint64_t> counts, queries.Numbers("max(greatest(" + copies + ", 0)), max(greatest(-" + copies +
                                                                       ", 0)), sum(greatest(-" + copies + ", 0))",
                                                                   change.counted));

@@ -18,15 +18,17 @@ Status ReplaceRows(warehouse::Context& context, const warehouse::Target& table, 
                    const warehouse::WriteRunner& runner = {});
 // `places` is a query for tusk_file and file_row_number of the rows that go. `select` may be empty, and is read more than once.
 Status ExchangeRows(warehouse::Context& context, const warehouse::Target& table, const std::string& places,
-                    const std::string& select);
+                    const std::string& select, const warehouse::WriteRunner& runner);
 
 // What is left of added and removed rows after equal ones have canceled each other.
 struct NetChange {
   // These are FROM items, or empty if there are no such rows.
   std::string added{}, removed{};
-  // A temporary table with each distinct row, and in kCopiesColumn the number of its copies, which is negative if it is removed.
+  // A FROM item with each distinct row, and in kCopiesColumn the number of its copies, which is negative if it is removed.
   std::string counted{};
   uint64_t removed_count = 0;
+  // As in KeptRows.
+  uint64_t bytes = 0;
 };
 inline constexpr const char* kCopiesColumn = "\"tusk copies\"";
 // `added` and `removed` are FROM items with the columns of the table.

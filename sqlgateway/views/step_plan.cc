@@ -136,6 +136,11 @@ Result<StepPlan> PlanChanges(ViewQueries& queries, QueryShape& shape, const std:
     if (shape.nullable().contains(OccurrenceName(i))) plan.nullable.insert(i);
   }
   TUSK_TRY(FindJoinKeys(queries, &plan));
+  if (shape.full_joins() > 0) {
+    if (shape.full_joins() > 1 || !plan.is_full_join || plan.occurrences.size() != 2 || !plan.nullable.empty())
+      return CannotMaintain("its FULL JOIN has no equality of bare columns, or is not alone in a subquery with two relations");
+    plan.nullable = {0, 1};
+  }
   if (plan.keyed) TUSK_TRY(DescribeState(queries, plan.rows, &*plan.keyed));
   TUSK_TRY(PlanChangeTerms(queries, &plan));
   plan.rescan_reason = RescanReasonOf(plan);

@@ -90,6 +90,8 @@ struct StepPlan {
   std::set<size_t> nullable{};
   std::string rows{};
   std::vector<PlannedJoin> joins{};
+  // The two occurrences are the sides of a FULL JOIN, and `joins` leads from each to the other.
+  bool is_full_join = false;
   std::optional<KeyedPlan> keyed{};
   std::optional<WatermarkPlan> watermark{};
   bool reads_clock = false;
@@ -106,7 +108,9 @@ struct StepPlan {
   const std::string& AllRows() const { return keyed && !keyed->recomputation.empty() ? keyed->recomputation : rows; }
   // Returns the joins that lead from a nullable occurrence to one that is not.
   std::vector<const PlannedJoin*> PathToPreserved(size_t occurrence) const;
-  bool IsRecomputedBy(size_t occurrence) const { return nullable.contains(occurrence) && PathToPreserved(occurrence).empty(); }
+  bool IsRecomputedBy(size_t occurrence) const {
+    return !is_full_join && nullable.contains(occurrence) && PathToPreserved(occurrence).empty();
+  }
 };
 
 // `text` reads the sources by their names. What cannot be applied to changes becomes a step that each change recomputes.

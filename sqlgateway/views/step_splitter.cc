@@ -148,8 +148,8 @@ class StepSplitter {
     for (size_t i = 0; i < names.size(); ++i) {
       columns.push_back({names[i], outputs.columns[i].type});
       if (!IsStoredAsText(columns[i].type)) continue;
-      written[i] = "CAST(" + names[i] + " AS text) AS " + names[i];
-      read[i] = Inexact("CAST(" + names[i] + " AS numeric)");
+      written[i] = MarkedText(names[i]) + " AS " + names[i];
+      read[i] = MarkedNumeric(names[i]);
     }
     if (!stored_.contains({query, watermark_delay_us})) {
       if (steps_.size() + 1 == kMaxViewSteps)

@@ -1,6 +1,7 @@
 // A table as the input of a view. Its changes are read from its log: from the change data feed if it has one, and otherwise as
 // the difference between the files that were added and those that were removed.
 #include <algorithm>
+#include <cmath>
 #include <cstdlib>
 #include <map>
 #include <utility>
@@ -12,6 +13,7 @@
 #include "sqlgateway/execution/warehouse/model_property.h"
 #include "sqlgateway/execution/warehouse/table_properties.h"
 #include "sqlgateway/storage/tables/file_addresses.h"
+#include "sqlgateway/storage/tables/file_stats.h"
 #include "sqlgateway/storage/tables/log_names.h"
 #include "sqlgateway/storage/tables/log_reader.h"
 #include "sqlgateway/views/row_difference.h"
@@ -45,6 +47,22 @@ void CancelEqualFiles(ChangedFiles* files) {
   for (const tables::DataFile& file : files->removed) --balance[identity(file)];
   for (DataFiles* side : {&files->added, &files->removed})
     std::erase_if(*side, [&](const tables::DataFile& file) { return balance[identity(file)] == 0; });
+}
+
+// Of a file that has only got another deletion vector, the share of the newly hidden rows counts.
+Result<uint64_t> BytesOfChange(const ChangedFiles& files) {
+  std::map<std::string, double> balance;
+  for (const auto& [side, sign] : {std::pair(&files.added, 1.), std::pair(&files.removed, -1.)}) {
+    for (const tables::DataFile& file : *side) {
+      TUSK_ASSIGN(const uint64_t hidden, warehouse::HiddenRowsOf(file));
+      const uint64_t rows = hidden == 0 ? 0 : tables::ReadStats(file, {}).rows.value_or(0);
+      const double share = rows <= hidden ? 1 : static_cast<double>(rows - hidden) / static_cast<double>(rows);
+      balance[file.path] += sign * share * static_cast<double>(file.size);
+    }
+  }
+  uint64_t bytes = BytesOfFiles(files.of_feed);
+  for (const auto& [path, size] : balance) bytes += static_cast<uint64_t>(std::ceil(std::abs(size)));
+  return bytes;
 }
 
 // Returns the rows that are in `after` and not in `before`.
@@ -95,15 +113,17 @@ class TableInput final : public ViewInput {
     rows.before = VersionOf(context, {table_, before_});
     ChangedFiles& files = **changed;
     CancelEqualFiles(&files);
-    TUSK_ASSIGN(const std::string hidden, TakeHiddenRows(queries, &files));
+    TUSK_ASSIGN(rows.changed_bytes, BytesOfChange(files));
+    queries.ExpectBytes(rows.changed_bytes);
+    TUSK_ASSIGN(const std::string hidden, queries.runner() ? std::string() : TakeHiddenRows(queries, &files));
     std::string added = StoredRowsOf(context, files.added, files.of_feed, false);
     std::string removed = UnionOf(StoredRowsOf(context, files.removed, files.of_feed, true), hidden);
-    if (removed.empty()) rows.appended_bytes = BytesOfFiles(files.added);
     if (!added.empty() && !removed.empty()) {
       // Most rows of a rewritten file are in both.
       TUSK_ASSIGN(const NetChange change, NetChangeOf(queries, after_->metadata, added, removed));
       added = change.added;
       removed = change.removed;
+      rows.changed_bytes = change.bytes;
     }
     if (!added.empty()) rows.added = ShownRows(after_->metadata, added);
     if (!removed.empty()) rows.removed = ShownRows(after_->metadata, removed);

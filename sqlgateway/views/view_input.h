@@ -42,8 +42,8 @@ struct InputRows {
   std::string added{}, removed{};
   // The difference cannot be told, so only `after` is set.
   bool needs_recomputation = false;
-  // The size of the files of `added`, if nothing is removed.
-  uint64_t appended_bytes = 0;
+  // The size of the files of `added` and `removed`.
+  uint64_t changed_bytes = 0;
 
   bool has_changed() const { return !added.empty() || !removed.empty(); }
 };
@@ -78,7 +78,7 @@ Result<std::unique_ptr<ViewInput>> OpenKafkaInput(const PlannedInput& input, siz
 // Returns a FROM item of the engine. This is defined in directory_input.cc.
 Result<std::string> RowsOfFileQuery(warehouse::Context& context, const warehouse::FileQuery& query);
 
-// Files with this prefix in the directory of a generation are no longer needed once their micro-batch has ended.
+// Entries with this prefix in the directory of a generation are no longer needed once their micro-batch has ended.
 inline constexpr std::string_view kScratchPrefix = "scratch-";
 
 }  // namespace tusk::sql::views

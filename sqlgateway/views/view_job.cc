@@ -150,7 +150,7 @@ Status ViewJob::FlushInput(const std::string& table, rowlog::Position end) {
 Status ViewJob::Maintain() {
   TUSK_TRY(OpenWarehouse());
   TUSK_ASSIGN(const std::unique_ptr<Maintainer> maintainer, Maintainer::Open(*warehouse_, options_.view.name));
-  maintainer->UseCluster(&options_.cluster);
+  maintainer->UseJobs(std::bind_front(&ClusterQueries::RunnerFor, &options_.cluster));
   const auto interval = maintainer->is_paused() ? kPausedInterval : std::chrono::milliseconds(maintainer->options().interval_ms);
   const JobClock::time_point opened = JobClock::now();
   JobClock::time_point next_step, next_check;

@@ -14,6 +14,7 @@
 #include <thread>
 
 #include "dfs/client/change_watch.h"
+#include "sqlgateway/views/cluster_queries.h"
 #include "sqlgateway/views/maintainer.h"
 #include "sqlgateway/views/view_discovery.h"
 #include "sqlgateway/views/view_status.h"

@@ -58,6 +58,20 @@ void ViewQueries::SetClock(int64_t earlier_ms, int64_t now_ms) {
 ViewQueries::ViewQueries(warehouse::Context& context)
     : TemporaryTables(context), stored_(warehouse::MakeAnalyzerCatalog(context.names)) {}
 
+void ViewQueries::UseJobs(RunnerForBytes runner_for, std::string scratch) {
+  runner_for_ = std::move(runner_for);
+  staged_.emplace(context(), std::move(scratch));
+}
+
+Result<KeptRows> ViewQueries::StoreBy(const std::string& select, const warehouse::WriteRunner& writer) {
+  if (runner_ && staged_) {
+    TUSK_ASSIGN(std::optional<KeptRows> staged, staged_->Write(select, writer));
+    if (staged) return std::move(*staged);
+  }
+  TUSK_ASSIGN(std::string table, Keep(select));
+  return KeptRows{std::move(table)};
+}
+
 // As with ordinary views, a query that was accepted with loose types needs them again.
 Result<Relation> ViewQueries::Analyze(const std::string& text) {
   const Result<dialect::Statement> statement = ParseViewQuery(
@@ -80,7 +94,8 @@ Result<Relation> ViewQueries::UnionAll(Relation first, Relation second) {
 }
 
 Result<Relation> ViewQueries::Materialize(Relation relation) {
-  TUSK_ASSIGN(relation.sql, Keep("SELECT * FROM " + relation.sql));
+  TUSK_ASSIGN(const KeptRows kept, Store("SELECT * FROM " + relation.sql));
+  relation.sql = kept.from;
   return relation;
 }
 

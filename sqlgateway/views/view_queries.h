@@ -1,12 +1,15 @@
 // Analyzes and runs the queries of a continuous view. They are in PostgreSQL's dialect, and read only relations that have been
 // bound to their names, so the same text serves for all rows of an input and for its new ones.
 //
-// A relation is only a text of the engine until it is materialized as a temporary table, which lives as long as this object.
+// A relation is only a text of the engine until it is materialized: as a temporary table, or in files if the step is large
+// enough for jobs. Both live as long as this object.
 // Errors: SQL errors. Thread: that of the context.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -14,6 +17,7 @@
 #include "sqlgateway/execution/warehouse/row_lookup.h"
 #include "sqlgateway/execution/warehouse/write_rows.h"
 #include "sqlgateway/language/analyzer/analyzer.h"
+#include "sqlgateway/views/staged_rows.h"
 
 namespace tusk::sql::views {
 
@@ -30,6 +34,9 @@ inline constexpr std::string_view kClockName = R"("tusk clock")", kEarlierClockN
 // Replaces the calls of a function without arguments.
 std::string ReplaceCalls(const std::string& text, std::string_view function, const std::string& replacement);
 
+// Returns who runs a query over so many bytes, or nothing for the engine of this process.
+using RunnerForBytes = std::function<warehouse::WriteRunner(uint64_t bytes)>;
+
 class ViewQueries final : public warehouse::TemporaryTables, private analyzer::Catalog {
  public:
   explicit ViewQueries(warehouse::Context& context);
@@ -42,6 +49,16 @@ class ViewQueries final : public warehouse::TemporaryTables, private analyzer::C
   bool has_clock_moved() const { return earlier_ms_ != now_ms_; }
   void NoteEngineAggregate(const std::string& name) { engine_aggregates_.insert(name); }
   bool IsEngineAggregate(const std::string& name) const { return engine_aggregates_.contains(name); }
+
+  // `scratch` is as for StagedRows.
+  void UseJobs(RunnerForBytes runner_for, std::string scratch);
+  warehouse::WriteRunner RunnerFor(uint64_t bytes) const { return runner_for_ ? runner_for_(bytes) : nullptr; }
+  // Chooses the runner of the following queries.
+  void ExpectBytes(uint64_t bytes) { runner_ = RunnerFor(bytes); }
+  const warehouse::WriteRunner& runner() const { return runner_; }
+  // Keeps the result of a query of the engine where the runner can read it. The second runs the query in this process.
+  Result<KeptRows> Store(const std::string& select) { return StoreBy(select, runner_); }
+  Result<KeptRows> StoreSmall(const std::string& select) { return StoreBy(select, nullptr); }
 
   void Bind(const std::string& name, Relation relation) { bound_[name] = std::move(relation); }
   Result<Relation> Analyze(const std::string& text);
@@ -60,6 +77,7 @@ class ViewQueries final : public warehouse::TemporaryTables, private analyzer::C
   Result<std::string> StoredForm(Relation relation, const warehouse::Target& table);
 
  private:
+  Result<KeptRows> StoreBy(const std::string& select, const warehouse::WriteRunner& writer);
   Result<Relation> FindRelation(const dialect::Name& name) override;
   Result<Relation> FindTarget(const dialect::Name& name) override;
   Result<std::vector<types::Field>> Describe(const std::string& engine_query, bool reads_data) override;
@@ -70,6 +88,9 @@ class ViewQueries final : public warehouse::TemporaryTables, private analyzer::C
   std::map<std::string, Relation> bound_;
   std::set<std::string> engine_aggregates_;
   int64_t earlier_ms_ = 0, now_ms_ = 0;
+  RunnerForBytes runner_for_;
+  warehouse::WriteRunner runner_;
+  std::optional<StagedRows> staged_;
 };
 
 // Returns a FROM item of the engine that has the rows of `stored`, another such item, in the types that users see.

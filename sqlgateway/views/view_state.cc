@@ -14,12 +14,12 @@
 namespace tusk::sql::views {
 namespace {
 
-std::string ConvertedState(const KeyedPlan& plan, const std::string& type_of_numerics, const std::string& more_columns = "") {
+std::string ConvertedState(const KeyedPlan& plan, std::string (*convert)(const std::string&),
+                           const std::string& more_columns = "") {
   std::vector<std::string> columns;
   for (const analyzer::RelationColumn& column : plan.columns) {
     const std::string& name = column.name;
-    const std::string cast = "CAST(" + name + " AS " + type_of_numerics + ")";
-    columns.push_back(IsStoredAsText(column.type) ? (type_of_numerics == "text" ? cast : Inexact(cast)) + " AS " + name : name);
+    columns.push_back(IsStoredAsText(column.type) ? convert(name) + " AS " + name : name);
   }
   return "SELECT " + text::Join(columns) + more_columns + " FROM " + kStateName;
 }
@@ -41,7 +41,7 @@ Result<Relation> ReadState(ViewQueries& queries, const KeyedPlan& plan, const wa
   state.sql = ShownRows(metadata, stored, places);
   state.columns.push_back({"tusk_file", {types::oid::kText}});
   state.columns.push_back({"file_row_number", {types::oid::kInt8}});
-  return queries.Apply(ConvertedState(plan, "numeric", places), kStateName, std::move(state));
+  return queries.Apply(ConvertedState(plan, MarkedNumeric, places), kStateName, std::move(state));
 }
 
 Result<Relation> WithoutPlaces(ViewQueries& queries, const KeyedPlan& plan, Relation state) {
@@ -51,7 +51,7 @@ Result<Relation> WithoutPlaces(ViewQueries& queries, const KeyedPlan& plan, Rela
 }
 
 Result<std::string> StoredState(ViewQueries& queries, const KeyedPlan& plan, Relation state, const warehouse::Target& table) {
-  TUSK_ASSIGN(Relation converted, queries.Apply(ConvertedState(plan, "text"), kStateName, std::move(state)));
+  TUSK_ASSIGN(Relation converted, queries.Apply(ConvertedState(plan, MarkedText), kStateName, std::move(state)));
   return queries.StoredForm(std::move(converted), table);
 }
 

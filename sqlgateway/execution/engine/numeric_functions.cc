@@ -8,6 +8,7 @@
 #include "sqlgateway/execution/engine/scalar_functions.h"
 #include "sqlgateway/values/types/float_math.h"
 #include "sqlgateway/values/types/number_pattern.h"
+#include "sqlgateway/values/types/number_text.h"
 #include "sqlgateway/values/types/numeric_bytes.h"
 #include "sqlgateway/values/types/numeric_math.h"
 
@@ -135,6 +136,22 @@ void TextToNumber(duckdb::DataChunk& in, duckdb::ExpressionState&, duckdb::Vecto
   });
 }
 
+// The exponent leaves the number as it is for a reader that does not know the mark.
+constexpr std::string_view kApproximateSuffix = "e0";
+
+void NumericToMarkedText(duckdb::DataChunk& in, duckdb::ExpressionState&, duckdb::Vector& out) {
+  MapRows(in, out, [](std::string_view packed) {
+    const Numeric value = UnpackOrRaise({packed.data(), static_cast<uint32_t>(packed.size())});
+    return types::NumericToText(value) + std::string(value.is_finite() && value.is_approximate() ? kApproximateSuffix : "");
+  });
+}
+
+void MarkedTextToNumeric(duckdb::DataChunk& in, duckdb::ExpressionState&, duckdb::Vector& out) {
+  MapRows(in, out, [](std::string_view text) {
+    return types::PackNumeric(ValueOrRaise(types::ParseNumeric(text)).MarkApproximate(text.ends_with(kApproximateSuffix)));
+  });
+}
+
 // A stored quotient has lost its mark. It has at least 16 digits, of which the last may be zeros that were not kept.
 bool MayBeStoredQuotient(const Numeric& value) { return value.scale() > 0 && (value.DigitCount() >= 12 || value.scale() >= 14); }
 
@@ -183,6 +200,8 @@ void AddNumericFunctions(duckdb::DatabaseInstance& database) {
                 {.may_fail = false});
   add_as(LogicalType::SMALLINT, "tusk_padded_scale", 1, PaddedScaleOf);
   functions.Add("tusk_numeric_kept", {LogicalType::ANY}, numeric, KeepNumerics, {.resolve = ResolveNumericArguments});
+  functions.Add("tusk_marked_text", {numeric}, LogicalType::VARCHAR, NumericToMarkedText);
+  functions.Add("tusk_marked_numeric", {LogicalType::VARCHAR}, numeric, MarkedTextToNumeric);
   add("divide", 2, [](NumericArguments x) { return types::Divide(x[0], x[1]); });
   add("div", 2, [](NumericArguments x) { return types::DivideToInteger(x[0], x[1]); });
   add("mod", 2, [](NumericArguments x) { return types::Remainder(x[0], x[1]); });

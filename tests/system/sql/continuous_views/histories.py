@@ -120,6 +120,10 @@ def view_process(cluster: LocalCluster) -> int | None:
     return None
 
 
+def wait_until_views_have_moved(client: Client) -> None:
+    wait_until(lambda: not client.run("SELECT 1 FROM pg_continuous_views WHERE coalesce(gateway, '') NOT LIKE 'attempt%'"), "the views to move")
+
+
 def kill_something(cluster: LocalCluster, client: Client, chance: random.Random) -> None:
     victim = chance.choices(["views", "sqlgateway", "namenode", "node1/datanode"], [36, 2, 1, 1])[0]
     if victim == "views":
@@ -149,10 +153,12 @@ def test_views_equal_their_queries(cluster: LocalCluster, client: Client, chance
         print(f"{min(done + KILLS_PER_ROUND, kills)} kills", flush=True)
 
 
-def test_nested_views_equal_their_queries(cluster: LocalCluster, client: Client, chance: random.Random, views: int) -> None:
+def test_nested_views_equal_their_queries(cluster: LocalCluster, client: Client, chance: random.Random, views: int, move: bool = False) -> None:
     """Each view sees inserts, updates and deletes, and a kill while it applies them. With several nodes, one is lost too."""
     for done in range(0, views, NESTED_VIEWS_PER_ROUND):
         played = Round(cluster, client, chance, [nested_view(chance) for _ in range(min(NESTED_VIEWS_PER_ROUND, views - done))])
+        if move:
+            wait_until_views_have_moved(client)
         played.catch_up()
         for turn in range(3):
             client.run("; ".join([played.rows.insert("orders"), *(played.rows.change() for _ in range(6))]))
@@ -177,13 +183,13 @@ def test_nested_views_equal_their_queries(cluster: LocalCluster, client: Client,
 def test_views_run_on_the_cluster(cluster: LocalCluster, client: Client, chance: random.Random, views: int) -> None:
     """Each view moves to a task, each of its steps is a job, and then a machine is lost."""
     played = Round(cluster, client, chance, [nested_view(chance) if kind % 2 else random_view(chance, chance.randrange(100)) for kind in range(views)])
-    wait_until(lambda: not client.run("SELECT 1 FROM pg_continuous_views WHERE coalesce(gateway, '') NOT LIKE 'attempt%'"), "the views to move")
+    wait_until_views_have_moved(client)
     played.catch_up()
     attempts = [str(attempt) for attempt, in client.run("SELECT gateway FROM pg_continuous_views")]
     hosts = [node.name for node in (cluster.directory / "data").glob("node*") if any(list(node.rglob(f"{attempt}*")) for attempt in attempts)]
     assert len(hosts) > 1, hosts
     for turn in range(3):
-        client.run(f"{played.rows.insert('orders')}; {played.rows.insert('clicks')}")
+        client.run("; ".join([played.rows.insert("orders"), played.rows.insert("clicks"), *(played.rows.change() for _ in range(2 * turn))]))
         if turn == 1:
             cluster.kill(hosts[0])
         played.record()
@@ -274,7 +280,8 @@ def main() -> None:
     parser.add_argument("--kills", type=int, default=5)
     parser.add_argument("--views", type=int, default=4)
     parser.add_argument("--nested", type=int, default=4, help="the number of views with several steps")
-    parser.add_argument("--tasks", type=int, default=0, help="the number of views that run in tasks")
+    parser.add_argument("--moved", type=int, default=0, help="the number of such views that run on TaskTrackers")
+    parser.add_argument("--tasks", type=int, default=0, help="the number of views whose steps are jobs, too")
     parser.add_argument("--takeover", action="store_true", help="also hand views to another owner and another gateway")
     parser.add_argument("--subnet", default="127.0.188")
     options = parser.parse_args()
@@ -288,6 +295,11 @@ def main() -> None:
             test_a_second_gateway_takes_over(cluster, client)
         test_views_equal_their_queries(cluster, client, random.Random(options.seed), options.kills, options.views)
         test_nested_views_equal_their_queries(cluster, client, random.Random(options.seed), options.nested)
+    if options.moved:
+        with LocalCluster(*set_flags({"views.handover_time": "0s"}), subnet=options.subnet, binaries=options.bin.resolve()) as cluster:
+            client = Client(cluster)
+            client.run("CREATE TABLE probes (n int)")
+            test_nested_views_equal_their_queries(cluster, client, random.Random(options.seed + 1), options.moved, move=True)
     if options.tasks:
         with LocalCluster(*set_flags({"views.handover_time": "0s", "views.local_bytes": "0"}), subnet=options.subnet, binaries=options.bin.resolve()) as cluster:
             test_views_run_on_the_cluster(cluster, Client(cluster), random.Random(options.seed), options.tasks)

@@ -9,6 +9,7 @@
 #include <string>
 
 #include "common/base/random.h"
+#include "sqlgateway/execution/jobs/batch_plan.h"
 #include "tests/harness/fake_file_system.h"
 #include "tests/harness/test_seed.h"
 #include "tests/unit/sqlgateway/api/test_tables.h"
@@ -16,8 +17,18 @@
 namespace tusk::sql::views {
 namespace {
 
-// The parameter tells whether every file gets an index as soon as it is searched.
-class MaintainerTest : public ::testing::TestWithParam<bool> {
+// With kIndexes, every file gets an index as soon as it is searched. With kJobs, every change counts as large.
+enum class ViewMethod : uint8_t { kScans, kIndexes, kJobs };
+
+warehouse::WriteRunner RunnerLikeAJob(warehouse::Context& context, const std::string&, uint64_t bytes) {
+  if (bytes == 0) return nullptr;
+  return [&context](const std::string& select, const std::string& files) {
+    EXPECT_THAT(select, ::testing::Not(::testing::HasSubstr("temp.main."))) << "a task cannot read a temporary table";
+    return context.engine.Run(jobs::CopyText(select, files, "0"));
+  };
+}
+
+class MaintainerTest : public ::testing::TestWithParam<ViewMethod> {
  protected:
   void SetUp() override {
     tables_.Do(
@@ -32,9 +43,11 @@ class MaintainerTest : public ::testing::TestWithParam<bool> {
   }
 
   void Reopen() {
-    auto opened = Maintainer::Open(job_.warehouse(), {"public", "v"}, GetParam() ? IndexPolicy{0, 0, 0} : IndexPolicy(), clock_);
+    auto opened = Maintainer::Open(job_.warehouse(), {"public", "v"},
+                                   GetParam() == ViewMethod::kIndexes ? IndexPolicy{0, 0, 0} : IndexPolicy(), clock_);
     ASSERT_TRUE(opened.ok()) << ToPlainStatus(opened.status());
     maintainer_ = std::move(opened).value();
+    if (GetParam() == ViewMethod::kJobs) maintainer_->UseJobs(RunnerLikeAJob);
   }
 
   // Runs the statements and one micro-batch, and returns the columns of the view's rows.
@@ -64,7 +77,7 @@ class MaintainerTest : public ::testing::TestWithParam<bool> {
   std::unique_ptr<Maintainer> maintainer_;
 };
 
-INSTANTIATE_TEST_SUITE_P(ScansAndIndexes, MaintainerTest, ::testing::Bool());
+INSTANTIATE_TEST_SUITE_P(Methods, MaintainerTest, ::testing::Values(ViewMethod::kScans, ViewMethod::kIndexes, ViewMethod::kJobs));
 
 TEST_P(MaintainerTest, KeepsDuplicateRowsOfAFilter) {
   Create("SELECT shop FROM sales WHERE amount > 1");
@@ -117,6 +130,32 @@ TEST_P(MaintainerTest, FollowsTheNullableSidesOfOuterJoinsWithoutRecomputing) {
   EXPECT_EQ(maintainer_->position().recomputations, 1);
 }
 
+TEST_P(MaintainerTest, FollowsBothSidesOfAFullJoinWithoutRecomputing) {
+  Create("SELECT shop, amount, region FROM sales FULL JOIN shops USING (shop)");
+  EXPECT_EQ(After(Sale(1, 5) + "INSERT INTO shops VALUES (2, 'north'), (NULL, 'none')"),
+            (Lines{"1|5|NULL", "2|NULL|north", "NULL|NULL|none"}));
+  EXPECT_EQ(After(Sale(2, 6) + Sale(2, 7) + "UPDATE shops SET shop = 1 WHERE shop IS NULL"),
+            (Lines{"1|5|none", "2|6|north", "2|7|north"}));
+  EXPECT_EQ(After("UPDATE sales SET shop = NULL WHERE amount < 7"),
+            (Lines{"1|NULL|none", "2|7|north", "NULL|5|NULL", "NULL|6|NULL"}));
+  EXPECT_EQ(maintainer_->position().recomputations, 1);
+}
+
+TEST_P(MaintainerTest, RoundsAQuotientThatHasPassedThroughItsState) {
+  Create("SELECT max(total) FROM (SELECT sum(amount / 3.0) AS total FROM sales GROUP BY shop) AS totals");
+  EXPECT_EQ(After(Sale(1, 1)), Lines{"0.33333333333333333"});
+  EXPECT_EQ(After(Sale(1, 1)), Lines{"0.66666666666666667"});
+}
+
+TEST_P(MaintainerTest, FailsRatherThanRoundAnExactNumeric) {
+  for (const std::string function : {"sum", "abs"}) {
+    Create("SELECT " + function + "(amount * 0.0000000001 * 0.0000000001) FROM sales");
+    tables_.Do(Sale(1, 1));
+    EXPECT_THAT(ToPlainStatus(maintainer_->Step().status()).message(), ::testing::HasSubstr("does not fit")) << function;
+    tables_.Do("DROP MATERIALIZED VIEW v; DELETE FROM sales");
+  }
+}
+
 TEST_P(MaintainerTest, RecomputesAnOuterJoinThatHasNoEquality) {
   Create("SELECT amount, region FROM sales LEFT JOIN shops ON shops.shop < sales.shop");
   EXPECT_EQ(After(Sale(1, 5) + Sale(2, 6)), (Lines{"5|NULL", "6|NULL"}));
@@ -134,7 +173,7 @@ TEST_P(MaintainerTest, FindsKeysInFilesOfManyChunks) {
   EXPECT_EQ(After("INSERT INTO sales SELECT n, 0, NULL FROM generate_series(9001, 12000) AS n", totals),
             Lines{"7001|14998|59496499"});
   EXPECT_EQ(maintainer_->position().recomputations, 1);
-  EXPECT_EQ(maintainer_->lookup().indexed_searches() > 0, GetParam());
+  EXPECT_EQ(maintainer_->lookup().indexed_searches() > 0, GetParam() == ViewMethod::kIndexes);
 }
 
 TEST_P(MaintainerTest, GroupsByKeysThatHaveNoIndex) {
