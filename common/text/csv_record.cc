@@ -4,6 +4,10 @@
 #include <bit>
 #include <cstring>
 
+#ifdef __SSE2__
+#include <emmintrin.h>
+#endif
+
 #include "common/text/ascii.h"
 
 namespace tusk::text {
@@ -61,6 +65,28 @@ size_t FindFieldEnd(std::string_view text, size_t at, const CsvDialect& dialect,
   return at;
 }
 
+// Appends the first fields of a record, for as long as they have no quote and a delimiter follows. Returns where the next begins.
+size_t AppendPlainFields([[maybe_unused]] std::string_view text, const CsvDialect& dialect, [[maybe_unused]] CsvRecord* record) {
+  size_t begin = 0;
+  if (dialect.delimiter == kNoDelimiter || !dialect.delimiter_tail.empty() || dialect.escape != 0) return begin;
+#ifdef __SSE2__
+  for (size_t block = 0; block + sizeof(__m128i) <= text.size(); block += sizeof(__m128i)) {
+    const __m128i bytes = _mm_loadu_si128(reinterpret_cast<const __m128i*>(text.data() + block));
+    const auto places_of = [bytes](char c) {
+      return static_cast<unsigned>(_mm_movemask_epi8(_mm_cmpeq_epi8(bytes, _mm_set1_epi8(c))));
+    };
+    const unsigned stops = places_of('\n') | places_of('\r') | places_of(dialect.quote), before_stop = ~stops & (stops - 1);
+    for (unsigned ends = places_of(dialect.delimiter) & before_stop; ends != 0; ends &= ends - 1) {
+      const size_t end = block + static_cast<size_t>(std::countr_zero(ends));
+      record->emplace_back().text = {text.data() + begin, end - begin};
+      begin = end + 1;
+    }
+    if (stops != 0) break;
+  }
+#endif
+  return begin;
+}
+
 // Whether the quote at `at` opens a field. `text` begins with a record.
 bool OpensField(std::string_view text, size_t at, const CsvDialect& dialect) {
   while (at > 0 && text[at - 1] == ' ' && dialect.delimiter != ' ' && !dialect.delimiter_tail.ends_with(' ')) --at;
@@ -99,7 +125,7 @@ CsvParse ParseCsvRecord(std::string_view text, const CsvDialect& dialect, CsvRec
     while (from < text.size() && text[from] == ' ' && dialect.delimiter != ' ') ++from;
     return from;
   };
-  for (size_t at = 0;; at += 1 + dialect.delimiter_tail.size()) {
+  for (size_t at = AppendPlainFields(text, dialect, record);; at += 1 + dialect.delimiter_tail.size()) {
     const size_t begin = at, open = skip_spaces(at);
     CsvField& field = record->emplace_back();
     if (open < text.size() && text[open] == dialect.quote && dialect.quote != 0) {

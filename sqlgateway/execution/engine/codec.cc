@@ -64,7 +64,7 @@ Status CheckUtf8(std::string_view bytes) {
         continue;
       }
     }
-    const size_t length = Utf8SequenceLength(bytes);
+    const size_t length = static_cast<signed char>(bytes.front()) > 0 ? 1 : Utf8SequenceLength(bytes);
     if (length == 0) return InvalidUtf8Sequence(bytes);
     bytes.remove_prefix(length);
   }

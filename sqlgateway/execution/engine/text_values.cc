@@ -121,6 +121,20 @@ bool ReadAsHive(std::string_view value, const ValueOut& out) {
   }
 }
 
+// Returns nothing unless the text is empty, or a point and digits that a column of this precision need not round.
+std::optional<int64_t> MicrosOfShortFraction(std::string_view fraction, int precision) {
+  if (fraction.empty()) return 0;
+  if (fraction[0] != '.' || fraction.size() == 1 || std::ssize(fraction) - 1 > (precision < 0 ? 6 : std::min(precision, 6)))
+    return std::nullopt;
+  int64_t micros = 0;
+  for (size_t at = 1; at <= 6; ++at) {
+    const char digit = at < fraction.size() ? fraction[at] : '0';
+    if (!text::IsDigit(digit)) return std::nullopt;
+    micros = micros * 10 + (digit - '0');
+  }
+  return micros;
+}
+
 Status RepeatedMapKey(std::string_view key) {
   return Refuse(sqlstate::kInvalidText, "the key " + text::QuoteValue(key) + " of a map is NULL or repeated");
 }
@@ -236,12 +250,12 @@ bool ColumnReader::ReadShortNumber(std::string_view value, text::DecimalMark mar
   return out.Set(static_cast<int32_t>(is_negative ? -digits : digits)), true;
 }
 
-// Likewise, most dates and timestamps have the form 2026-12-31 or 2026-12-31 23:59:59.
+// Likewise, most dates and timestamps have the form 2026-12-31 or 2026-12-31 23:59:59.999.
 bool ColumnReader::ReadIsoDate(std::string_view value, const ValueOut& out) const {
   constexpr size_t kDateBytes = 10, kTimestampBytes = 19;
   const bool is_date = engine_type_.id() == duckdb::LogicalTypeId::DATE;
   if (!is_date && engine_type_.id() != duckdb::LogicalTypeId::TIMESTAMP) return false;
-  if (value.size() != (is_date ? kDateBytes : kTimestampBytes) || value[4] != '-' || value[7] != '-') return false;
+  if ((is_date ? value.size() != kDateBytes : value.size() < kTimestampBytes) || value[4] != '-' || value[7] != '-') return false;
   if (!options_.date_format.empty() || !options_.timestamp_format.empty()) return false;
   const auto pair_at = [value](size_t at) -> int64_t {
     return text::IsDigit(value[at]) && text::IsDigit(value[at + 1]) ? (value[at] - '0') * 10 + (value[at + 1] - '0') : -1;
@@ -251,7 +265,8 @@ bool ColumnReader::ReadIsoDate(std::string_view value, const ValueOut& out) cons
   if (!days) return false;
   if (is_date) return out.Set(duckdb::date_t(static_cast<int32_t>(*days))), true;
   if ((value[10] != ' ' && value[10] != 'T') || value[13] != ':' || value[16] != ':') return false;
-  const auto micros = text::MicrosOfDay(pair_at(11), pair_at(14), pair_at(17), 0);
+  const std::optional<int64_t> fraction = MicrosOfShortFraction(value.substr(kTimestampBytes), type_.modifier);
+  const auto micros = fraction ? text::MicrosOfDay(pair_at(11), pair_at(14), pair_at(17), *fraction) : std::nullopt;
   if (micros) out.Set(duckdb::timestamp_t(*days * text::kDayMicros + *micros));
   return micros.has_value();
 }
