@@ -49,12 +49,12 @@ duckdb::unique_ptr<duckdb::DeleteFilter> ReadDeletionFilter(duckdb::ClientContex
     handle->Read(bytes.data(), bytes.size(), offset);
     return bytes;
   };
-  const auto rows = [&]() -> Result<tables::RowRanges> {
+  auto rows = [&]() -> Result<tables::RowRanges> {
     TUSK_ASSIGN(const tables::DeletionVector vector, tables::ParseDeletionVector(file.deletion_vector));
     return tables::ReadDeletedRows(vector, read);
   }();
   if (!rows.ok()) Raise(rows.status().WithContext("cannot read which rows of " + file.path + " in " + folder + " are deleted"));
-  return duckdb::make_uniq<DeletedRows>(*rows);
+  return duckdb::make_uniq<DeletedRows>(std::move(*rows));
 }
 
 }  // namespace tusk::sql::engine

@@ -30,4 +30,4 @@ tusk_library(sqlgateway_tables
     table_log.cc
     uuid.cc
     vacuum.cc
-  DEPS tusk::common_base tusk::common_json tusk::common_text tusk::dfs_client tusk::dfs_protocol)
+  DEPS tusk::common_base tusk::common_json tusk::common_text tusk::dfs_client tusk::dfs_protocol PkgConfig::isal)

@@ -1,7 +1,7 @@
 #include "sqlgateway/storage/tables/deletion_vector.h"
 
+#include <algorithm>
 #include <bit>
-#include <boost/crc.hpp>
 #include <boost/endian/conversion.hpp>
 #include <boost/json.hpp>
 
@@ -44,7 +44,7 @@ class Bytes {
 };
 
 // False: they are not in order.
-bool Append(uint64_t begin, uint64_t end, RowRanges* ranges) {
+[[gnu::always_inline]] inline bool Append(uint64_t begin, uint64_t end, RowRanges* ranges) {
   if (!ranges->empty() && begin < ranges->back().end) return false;
   if (!ranges->empty() && begin == ranges->back().end) {
     ranges->back().end = end;
@@ -169,6 +169,8 @@ uint64_t CountRows(const RowRanges& ranges) {
 Result<RowRanges> ParseDeletedRows(std::string_view bytes) {
   Bytes in(bytes);
   RowRanges ranges;
+  // A list has two bytes for each row.
+  ranges.reserve(std::min<size_t>(bytes.size() / 2, 1 << 20));
   const auto kind = in.Take<uint32_t>();
   if (kind == kPortableArray) {
     for (auto bitmaps = in.Take<uint64_t>(); bitmaps > 0 && in.ok(); --bitmaps) {
@@ -196,13 +198,11 @@ Result<RowRanges> ReadDeletedRows(const DeletionVector& vector, const ReadBytes&
     TUSK_ASSIGN(const std::string stored, read(vector.path, vector.offset, vector.size + 2 * kAround));
     if (stored.size() != vector.size + 2 * kAround) return Damaged("ends before its checksum");
     bytes = stored.substr(kAround, vector.size);
-    boost::crc_32_type checksum;
-    checksum.process_bytes(bytes.data(), bytes.size());
     const auto number_at = [&stored](size_t at) {
       return boost::endian::load_big_u32(reinterpret_cast<const unsigned char*>(stored.data() + at));
     };
     if (number_at(0) != vector.size) return Damaged("has another length than the log says");
-    if (number_at(kAround + vector.size) != checksum.checksum()) return Damaged("does not have its checksum");
+    if (number_at(kAround + vector.size) != DeletionVectorChecksum(bytes)) return Damaged("does not have its checksum");
   }
   TUSK_ASSIGN(RowRanges ranges, ParseDeletedRows(bytes));
   const uint64_t rows = CountRows(ranges);

@@ -4,6 +4,8 @@
 // Thread: pure functions.
 #pragma once
 
+#include <isa-l/crc.h>
+
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -19,5 +21,9 @@ inline constexpr std::string_view kZ85Digits =
     "0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ.-:+=^!/*?&<>()[]{}@%$#";
 
 inline std::string DeletionVectorFileName(std::string_view uuid) { return "deletion_vector_" + text::UuidText(uuid) + ".bin"; }
+
+inline uint32_t DeletionVectorChecksum(std::string_view bitmap) {
+  return ::crc32_gzip_refl(0, reinterpret_cast<const uint8_t*>(bitmap.data()), bitmap.size());
+}
 
 }  // namespace tusk::sql::tables

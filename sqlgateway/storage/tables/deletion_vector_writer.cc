@@ -1,7 +1,6 @@
 #include "sqlgateway/storage/tables/deletion_vector_writer.h"
 
 #include <algorithm>
-#include <boost/crc.hpp>
 #include <boost/json.hpp>
 #include <span>
 
@@ -112,6 +111,7 @@ std::string EncodeZ85(std::string_view bytes) {
 
 RowRanges WithRows(const RowRanges& ranges, const std::vector<uint64_t>& rows) {
   RowRanges all;
+  all.reserve(ranges.size() + std::min(rows.size(), ranges.size()));
   const auto add = [&all](RowRange range) {
     if (all.empty() || all.back().end < range.begin) return all.push_back(range);
     all.back().end = std::max(all.back().end, range.end);
@@ -150,11 +150,9 @@ std::string DeletionVectorFile::name() const { return DeletionVectorFileName(uui
 std::string DeletionVectorFile::Add(const RowRanges& deleted) {
   const std::string bitmap = SerializeDeletedRows(deleted);
   const size_t offset = bytes_.size();
-  boost::crc_32_type checksum;
-  checksum.process_bytes(bitmap.data(), bitmap.size());
   AppendBigEndian32(bitmap.size(), &bytes_);
   bytes_ += bitmap;
-  AppendBigEndian32(checksum.checksum(), &bytes_);
+  AppendBigEndian32(DeletionVectorChecksum(bitmap), &bytes_);
   return boost::json::serialize(boost::json::object{{"storageType", "u"},
                                                     {"pathOrInlineDv", EncodeZ85(uuid_)},
                                                     {"offset", offset},
