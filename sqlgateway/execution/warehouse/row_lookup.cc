@@ -16,7 +16,7 @@
 namespace tusk::sql::warehouse {
 namespace {
 
-constexpr uint64_t kMaxRowsIndexedForWriters = 100'000'000, kSearchesUntilUnused = 1000;
+constexpr uint64_t kMaxRowsIndexedForWriters = 100'000'000, kSearchesUntilUnused = 1000, kMaxIndexParts = 8;
 
 constexpr auto kIntegerOids = std::to_array({types::oid::kInt2, types::oid::kInt4, types::oid::kInt8});
 constexpr auto kTextOids = std::to_array({types::oid::kText, types::oid::kVarchar});
@@ -129,22 +129,39 @@ Result<const RowLookup::SearchedFile*> RowLookup::IndexOf(TemporaryTables& queri
       tables_[table.relation.folder][file.path][ContentsOfIndex(queries.context().user, table.snapshot->metadata, hash)];
   searched.last_search = searches_;
   searched.version = std::max(searched.version, table.snapshot->version);
-  if (!searched.index) {
+  if (!searched.is_complete) {
     if (searched.scans++ < policy_.scans_before_indexing) return none;
     if (policy_.is_for_writers && (last_building_search_ == searches_ || !MakeRoom(rows))) return none;
     last_building_search_ = searches_;
     // An index that does not fit into memory is not tried again at once.
     searched.scans = 0;
-    tables::DataFile whole = file;
-    whole.deletion_vector.clear();
-    searched.number = ++indexes_built_;
-    const std::string select = "SELECT " + IndexedColumns(table, hash, searched.number) + " FROM " +
-                               StoredRows(queries.context(), table, {whole}) + " ORDER BY 1";
-    TUSK_ASSIGN(searched.index, queries.context().engine.IndexRows(select));
-    searched.rows = rows;
-    if (policy_.is_for_writers) searched.index->MoveToFile();
+    TUSK_TRY(IndexNextPart(queries.context(), table, file, hash, &searched));
+    searched.scans = policy_.scans_before_indexing;
   }
-  return static_cast<const SearchedFile*>(&searched);
+  return searched.is_complete ? &searched : none;
+}
+
+Status RowLookup::IndexNextPart(Context& context, const Target& table, tables::DataFile file, const std::string& hash,
+                                SearchedFile* searched) {
+  file.deletion_vector.clear();
+  const uint64_t rows = tables::RowsOf(file);
+  const uint64_t parts = policy_.is_for_writers ? 1 : std::clamp<uint64_t>(rows / policy_.min_rows_per_part, 1, kMaxIndexParts);
+  const uint64_t part = searched->parts.size();
+  const bool is_last = part + 1 >= parts;
+  if (part == 0) {
+    searched->number = ++indexes_built_;
+    searched->rows_per_part = rows / parts;
+  }
+  std::string range = "true";
+  if (part > 0) range += FormatSql(" AND file_row_number >= {}", part * searched->rows_per_part);
+  if (!is_last) range += FormatSql(" AND file_row_number < {}", (part + 1) * searched->rows_per_part);
+  TUSK_ASSIGN(auto index, context.engine.IndexRows("SELECT " + IndexedColumns(table, hash, searched->number) + " FROM " +
+                                                   StoredRows(context, table, {file}) + " WHERE " + range + " ORDER BY 1"));
+  if (policy_.is_for_writers) index->MoveToFile();
+  searched->parts.push_back(std::move(index));
+  searched->rows = rows;
+  searched->is_complete = is_last;
+  return OkStatus();
 }
 
 bool RowLookup::MakeRoom(uint64_t rows) {
@@ -189,9 +206,9 @@ Result<std::string> RowLookup::Candidates(TemporaryTables& queries, const Target
     }
     urls += FormatSql(" WHEN {} THEN {}", searched->number, SqlString(UrlOfFile(table, file)));
     ++indexed_searches_;
-    if (!searched->index->MayHaveAny(hashes)) continue;
+    if (std::ranges::none_of(searched->parts, [&](const auto& part) { return part->MayHaveAny(hashes); })) continue;
     TUSK_ASSIGN(const tables::RowRanges hidden, ReadHiddenRows(context.catalog.files(), table, file));
-    TUSK_TRY(searched->index->CopyMatches(hashes, hidden, fetched.substr(fetched.rfind('.') + 1)));
+    for (const auto& part : searched->parts) TUSK_TRY(part->CopyMatches(hashes, hidden, fetched.substr(fetched.rfind('.') + 1)));
   }
   const std::string others = StoredRows(context, table, std::move(scanned));
   if (fetched.empty()) return others;

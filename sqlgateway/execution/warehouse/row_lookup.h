@@ -53,6 +53,8 @@ struct IndexPolicy {
   int scans_before_indexing = 8;
   // The index is for writers, which look for few rows. It is in a local file, and a search waits for at most one to be built.
   bool is_for_writers = false;
+  // Any other index has up to eight parts of at least so many rows. A search builds only one of them, so that none takes long.
+  uint64_t min_rows_per_part = 250'000;
 };
 
 class RowLookup {
@@ -75,7 +77,9 @@ class RowLookup {
     int64_t version = 0;
     int scans = 0;
     uint64_t number = 0, rows = 0, last_search = 0;
-    std::unique_ptr<engine::RowIndex> index{};
+    uint64_t rows_per_part = 0;
+    std::vector<std::unique_ptr<engine::RowIndex>> parts{};
+    bool is_complete = false;
   };
   // The outer key is a file's path, and the inner one describes the contents of an index.
   using SearchedFiles = std::map<std::string, std::map<std::string, SearchedFile>>;
@@ -83,6 +87,8 @@ class RowLookup {
   // Returns null if the file is to be scanned.
   Result<const SearchedFile*> IndexOf(TemporaryTables& queries, const Target& table, const tables::DataFile& file,
                                       const Probes& probes);
+  Status IndexNextPart(Context& context, const Target& table, tables::DataFile file, const std::string& hash,
+                       SearchedFile* searched);
   void ForgetRemovedFiles(const Target& table);
   // Returns whether a writer may have an index of so many more rows, after those have gone that it no longer searches.
   bool MakeRoom(uint64_t rows);

@@ -43,8 +43,9 @@ class MaintainerTest : public ::testing::TestWithParam<ViewMethod> {
   }
 
   void Reopen() {
-    auto opened = Maintainer::Open(job_.warehouse(), {"public", "v"},
-                                   GetParam() == ViewMethod::kIndexes ? IndexPolicy{0, 0, 0} : IndexPolicy(), clock_);
+    auto opened =
+        Maintainer::Open(job_.warehouse(), {"public", "v"},
+                         GetParam() == ViewMethod::kIndexes ? IndexPolicy{0, 0, 0, false, 3000} : IndexPolicy(), clock_);
     ASSERT_TRUE(opened.ok()) << ToPlainStatus(opened.status());
     maintainer_ = std::move(opened).value();
     if (GetParam() == ViewMethod::kJobs) maintainer_->UseJobs(RunnerLikeAJob);
@@ -172,6 +173,9 @@ TEST_P(MaintainerTest, FindsKeysInFilesOfManyChunks) {
   EXPECT_EQ(After("DELETE FROM sales WHERE amount IN (5000, 12000)", totals), Lines{"7000|11998|59496499"});
   EXPECT_EQ(After("INSERT INTO sales SELECT n, 0, NULL FROM generate_series(9001, 12000) AS n", totals),
             Lines{"7001|14998|59496499"});
+  // By now the indexes have all of their parts, and each row is in one of them.
+  EXPECT_EQ(After("INSERT INTO sales SELECT n, 0, NULL FROM generate_series(5001, 12000) AS n", totals),
+            Lines{"7001|21998|59496499"});
   EXPECT_EQ(maintainer_->position().recomputations, 1);
   EXPECT_EQ(maintainer_->lookup().indexed_searches() > 0, GetParam() == ViewMethod::kIndexes);
 }
