@@ -48,14 +48,23 @@ Next RunOrders(Session& session, const SqlFlags& flags) {
 
 }  // namespace
 
-Status FindGateway(const SqlFlags& flags, Target* target) {
+Result<config::Config::Sources> ConfigSourcesOf(const SqlFlags& flags) {
   config::Config::Sources sources{.file = flags.conf.empty() ? config::UsualFile() : flags.conf, .allow_unknown_sections = true};
   for (const std::string& setting : flags.settings) {
     const size_t equals = setting.find('=');
     if (equals == std::string::npos) return InvalidArgument("--set wants section.key=value, not \"" + setting + "\"");
     sources.flags.emplace_back(setting.substr(0, equals), setting.substr(equals + 1));
   }
+  return sources;
+}
+
+Status FindGateway(const SqlFlags& flags, Target* target) {
+  TUSK_ASSIGN(const auto sources, ConfigSourcesOf(flags));
   TUSK_ASSIGN(const auto config, security::LoadAndUse({kSqlSettings}, sources));
+  return FindGateway(config, target);
+}
+
+Status FindGateway(const config::Config& config, Target* target) {
   target->address = config.Get(kGatewayAddress);
   TUSK_ASSIGN(target->token, security::TokenFor(target->user.empty() ? LoginName() : target->user, config));
   return OkStatus();

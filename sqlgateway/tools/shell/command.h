@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "common/base/status.h"
+#include "common/config/config.h"
 #include "sqlgateway/tools/shell/flags.h"
 
 namespace tusk::sql::shell {
@@ -15,8 +16,13 @@ namespace tusk::sql::shell {
 int RunSql(std::vector<std::string> arguments);
 // `tusk hive`, whose exit codes are beeline's: 1 if it cannot start, and 2 without a connection or after a statement has failed.
 int RunHiveShell(std::vector<std::string> arguments);
+// `tusk load`, whose exit codes are those of common/cli/exit_code.h.
+int RunLoad(std::vector<std::string> arguments);
 
+// Returns what --conf and --set say.
+Result<config::Config::Sources> ConfigSourcesOf(const SqlFlags& flags);
 // Finds out where the gateway is, and what it takes for a password.
 Status FindGateway(const SqlFlags& flags, Target* target);
+Status FindGateway(const config::Config& config, Target* target);
 
 }  // namespace tusk::sql::shell

@@ -1,0 +1,207 @@
+// `tusk load` copies the file into the temporary directory of an SQL session, and has the gateway read it as an external table.
+//
+// Durability: the table appears in one commit, with all of its rows.
+// Recovery:   the gateway deletes that directory when the connection ends, even if this process was killed.
+#include <cerrno>
+#include <cstdio>
+#include <filesystem>
+#include <iostream>
+#include <memory>
+
+#include "common/base/json_writer.h"
+#include "common/base/try.h"
+#include "common/cli/exit_code.h"
+#include "common/cli/progress.h"
+#include "common/cli/terminal_output.h"
+#include "common/security/use_security.h"
+#include "common/text/ascii.h"
+#include "common/text/sql_template.h"
+#include "dfs/client/file_system.h"
+#include "dfs/protocol/settings.h"
+#include "sqlgateway/storage/files/text_file.h"
+#include "sqlgateway/tools/shell/command.h"
+#include "sqlgateway/tools/shell/connection.h"
+#include "sqlgateway/tools/shell/interrupt.h"
+#include "sqlgateway/tools/shell/load_flags.h"
+#include "sqlgateway/tools/shell/load_headings.h"
+#include "sqlgateway/values/protocol/settings.h"
+#include "sqlgateway/values/protocol/sql_error.h"
+
+namespace tusk::sql::shell {
+namespace {
+
+class FileLoad {
+ public:
+  FileLoad(const LoadFlags& flags, files::FileOptions options) : flags_(flags), options_(std::move(options)) {}
+
+  Status Run(const config::Config& config) {
+    const std::unique_ptr<FILE, int (*)(FILE*)> file(flags_.file == "-" ? stdin : std::fopen(flags_.file.c_str(), "re"),
+                                                     std::fclose);
+    if (file == nullptr) return FromErrno(errno, "cannot open the local file " + flags_.file);
+    TUSK_TRY(ConnectToCluster(config));
+    TUSK_TRY(PrepareSession());
+    TUSK_TRY(Upload(file.get()));
+    if (!flags_.keeps_headings) TUSK_TRY(RefuseHeadings());
+    TUSK_ASSIGN(const std::string source, DefineSource());
+    const auto created = Execute(FormatSql("CREATE TABLE {} AS {}", Table(), RawSql(source)));
+    if (!pq::IsConnected(connection_.get())) return created.status().WithContext("the table may or may not have been created");
+    TUSK_TRY(created.status());
+    return PrintResult(PQcmdTuples(created->get())).WithContext("the table was created, but cannot be described");
+  }
+
+  // Words an error of the readers with the user's name of the file, and with this command's flags.
+  Status Explain(const Status& error) const {
+    std::string message = ToPlainStatus(error).message();
+    if (const size_t at = message.find(path_); !path_.empty() && at != message.npos)
+      message.replace(at, path_.size(), flags_.file);
+    const std::string flags = FlagsAskedForBy(message);
+    return Status(error.code(), flags.empty() ? message : message + "\nWith tusk load, write " + flags);
+  }
+
+ private:
+  SqlArgument Table() const { return flags_.schema ? SqlName(*flags_.schema, flags_.table) : SqlName(flags_.table); }
+
+  Result<ResultPointer> Execute(const std::string& sql) {
+    const CancelOnInterrupt cancel(connection_.get());
+    ResultPointer result = pq::Execute(connection_.get(), sql);
+    if (!pq::HasFailed(result.get())) return result;
+    if (!pq::IsConnected(connection_.get())) return Unavailable(pq::ErrorMessage(connection_.get()));
+    const pq::Diagnostics error = pq::DiagnosticsOf(result.get());
+    return ToStatus({error.sqlstate, error.message, error.detail, error.hint});
+  }
+
+  Status ConnectToCluster(const config::Config& config) {
+    Target target = flags_.connection.target;
+    TUSK_TRY(FindGateway(config, &target));
+    auto connection = Connect(target);
+    if (connection.status().code() == Code::kUnavailable)
+      return Unavailable("no SQL gateway answers at " + target.address + "; start it, or name another cluster with --conf");
+    TUSK_ASSIGN(connection_, std::move(connection));
+    TUSK_ASSIGN(auto client, dfs::ClientOptions::FromConfig(config));
+    client.user = PQuser(connection_.get());
+    TUSK_ASSIGN(files_, dfs::FileSystem::Connect(std::move(client)));
+    return OkStatus();
+  }
+
+  Status PrepareSession() {
+    // This only saves the upload. CREATE TABLE decides.
+    TUSK_ASSIGN(const Rows existing, Ask(connection_.get(), FormatSql("SELECT to_regclass({})::text", SqlString(Table().sql()))));
+    if (!existing.at(0).at(0).empty())
+      return AlreadyExists(existing[0][0] +
+                           " already exists; choose another name with --table, or add rows with `tusk ingest load`");
+    // The first temporary table makes the session's directory.
+    TUSK_TRY(Execute("CREATE TEMPORARY TABLE tusk_load_anchor (x integer)").status());
+    TUSK_ASSIGN(const Rows directory, Ask(connection_.get(),
+                                          "SELECT substring(reloptions[1] FROM '^location=(.*/)[^/]+$') FROM pg_catalog.pg_class "
+                                          "WHERE oid = 'pg_temp.tusk_load_anchor'::regclass"));
+    if (directory.empty() || directory[0].at(0).empty())
+      return FailedPrecondition("the server does not tell where temporary tables are; does PGHOST name another one than Tusk's?");
+    // Only the extensions of the user's name matter, and other characters could make the path a pattern.
+    path_ = directory[0][0] + "files/load-";
+    for (const char c : text::ToLower(flags_.file.substr(flags_.file.size() - std::min<size_t>(flags_.file.size(), 32))))
+      path_ += (c >= 'a' && c <= 'z') || text::IsDigit(c) || c == '.' ? c : '_';
+    return files_->Mkdirs(directory[0][0] + "files", false);
+  }
+
+  Status Upload(FILE* file) {
+    std::error_code is_unknown;
+    const uint64_t size = std::filesystem::file_size(flags_.file, is_unknown);
+    cli::Progress progress({.label = "upload", .total = is_unknown ? 0 : size, .enabled = cli::StdErrIsTerminal()});
+    TUSK_ASSIGN(const auto out, files_->Create(path_, {.create_parents = false}));
+    for (std::string buffer(1 << 20, '\0'); std::feof(file) == 0;) {
+      const size_t got = std::fread(buffer.data(), 1, buffer.size(), file);
+      if (std::ferror(file) != 0) return FromErrno(errno, "cannot read " + flags_.file);
+      TUSK_TRY(out->Write(std::string_view(buffer.data(), got)));
+      progress.Add(got);
+    }
+    return out->position() == 0 ? InvalidArgument(flags_.file + " is empty, so it has no columns") : out->Close();
+  }
+
+  Status RefuseHeadings() {
+    TUSK_ASSIGN(auto in, files_->Open(path_));
+    // A repeated header is compared with the names as they are written.
+    options_.normalize_names = false;
+    TUSK_ASSIGN(const auto file, files::TextFile::Open(std::move(in), path_, options_, {}));
+    if (file->format() != files::FileFormat::kCsv) return OkStatus();
+    const auto heading = FindHeading(file->sample(), file->layout(), options_.spelling);
+    if (!heading) return OkStatus();
+    const std::string line = std::to_string(text::CountLineEndings({file->sample().data(), heading->text.data()}) + 1);
+    std::string message = path_ + ", line " + line + ": " + text::QuoteValue(text::Trim(heading->text));
+    message += heading->repeats_header
+                   ? " repeats the header"
+                   : " has words where other rows have numbers or dates, as a row of units, a note or another header does";
+    message +=
+        heading->is_first_row ? "; leave it out with --skip " + line + " --header false --columns A,B,..." : "; remove the line";
+    if (!heading->repeats_header) message += ", or name a word for missing values with --null";
+    return InvalidArgument(message + ", or load it as text with --keep-headings");
+  }
+
+  // Returns the query that reads the file.
+  Result<std::string> DefineSource() {
+    std::string options, selected, positions;
+    for (const auto& [name, value] : flags_.options) options += FormatSql(", {} = {}", SqlName(name), SqlString(value));
+    TUSK_TRY(Execute(FormatSql("CREATE TEMPORARY TABLE tusk_load_file () WITH (location = {}{})", SqlString("dfs://" + path_),
+                               RawSql(options)))
+                 .status());
+    TUSK_ASSIGN(const ResultPointer empty, Execute("SELECT * FROM pg_temp.tusk_load_file LIMIT 0"));
+    const int width = PQnfields(empty.get());
+    if (!flags_.columns.empty() && std::ssize(flags_.columns) != width)
+      return InvalidArgument(path_ + " has " + std::to_string(width) + " columns, but --columns names " +
+                             std::to_string(flags_.columns.size()));
+    // The names are spelled out, so that the gateway shortens a long one as it does in later statements.
+    for (int i = 0; i < width; ++i) {
+      const std::string name = flags_.columns.empty() ? PQfname(empty.get(), i) : flags_.columns[static_cast<size_t>(i)];
+      selected += FormatSql("{}c{} AS {}", RawSql(i == 0 ? "" : ", "), i, SqlName(name));
+      positions += FormatSql("{}c{}", RawSql(i == 0 ? "" : ", "), i);
+    }
+    return FormatSql("SELECT {} FROM pg_temp.tusk_load_file AS source ({})", RawSql(selected), RawSql(positions));
+  }
+
+  Status PrintResult(const std::string& rows) {
+    TUSK_ASSIGN(const Rows columns,
+                Ask(connection_.get(), FormatSql("SELECT attname, format_type(atttypid, atttypmod), quote_ident(attname), "
+                                                 "attrelid::regclass::text FROM pg_catalog.pg_attribute "
+                                                 "WHERE attrelid = {}::regclass AND attnum > 0 ORDER BY attnum",
+                                                 SqlString(Table().sql()))));
+    if (columns.empty()) return NotFound("another session has dropped it");
+    const std::string& table = columns[0][3];
+    if (flags_.json) {
+      std::cout << JsonObject([&](JsonWriter& json) {
+        json.Add("table", table, "rows", RawJson{rows});
+        json.Array("columns", columns, [&](const auto& column) { json.Object("name", column[0], "type", column[1]); });
+      }) << '\n';
+    } else {
+      std::cout << "rows loaded into the new table " << table << ": " << rows << '\n';
+      for (const auto& column : columns) std::cout << "  " << cli::ListedName(column[2]) << ' ' << column[1] << '\n';
+    }
+    return std::cout.flush() ? OkStatus() : IoError("cannot write to the standard output");
+  }
+
+  const LoadFlags& flags_;
+  files::FileOptions options_;
+  ConnectionPointer connection_;
+  std::shared_ptr<dfs::FileSystem> files_;
+  // The copy of the file in the DFS.
+  std::string path_;
+};
+
+}  // namespace
+
+int RunLoad(std::vector<std::string> arguments) {
+  cli::EscapeTerminalOutput();
+  LoadFlags flags;
+  if (const auto code = ParseLoadFlags(std::move(arguments), &flags)) return *code;
+  const auto refuse = [](const Status& status) { return cli::Fail(kLoadProgram, ToPlainStatus(status)), cli::kExitUsage; };
+  const auto options = files::ParseFileOptions(files::FileFormat::kUnknown, flags.options);
+  if (!options.ok()) return refuse(options.status());
+  const auto sources = ConfigSourcesOf(flags.connection);
+  if (!sources.ok()) return refuse(sources.status());
+  const auto config = security::LoadAndUse({kSqlSettings, dfs::kDfsSettings}, *sources);
+  if (!config.ok()) return refuse(config.status());
+  HandleInterrupts(false);
+  FileLoad load(flags, *options);
+  const Status done = load.Run(*config);
+  return done.ok() ? cli::kExitOk : cli::Fail(kLoadProgram, load.Explain(done));
+}
+
+}  // namespace tusk::sql::shell

@@ -1,0 +1,24 @@
+// Finds a row of units, or another header, among the rows of a CSV file. The readers take such a row for data, and so infer `text` for
+// columns of numbers. A query shows that at once, but a table that `tusk load` has made would keep it.
+//
+// Thread: pure functions.
+#pragma once
+
+#include <optional>
+#include <string_view>
+
+#include "common/text/csv_layout.h"
+
+namespace tusk::sql::shell {
+
+struct Heading {
+  // The row, as a part of the sample.
+  std::string_view text;
+  bool repeats_header = false, is_first_row = false;
+};
+
+// Returns a row that repeats the header. Otherwise it returns the first of a few rows that have no number or date, and have a word in
+// a column where all other rows have numbers or dates.
+std::optional<Heading> FindHeading(std::string_view sample, const text::CsvLayout& layout, text::Spelling stated);
+
+}  // namespace tusk::sql::shell
