@@ -48,13 +48,13 @@ if(IS_DIRECTORY ${CMAKE_SOURCE_DIR}/cluster/monitoring)
   install(DIRECTORY cluster/monitoring DESTINATION share/tusk COMPONENT monitoring)
 endif()
 
-# The program writes its pages out of what its commands say with --help.
+# The program writes its pages out of what its commands say with --help. It asks the programs beside it for theirs.
 set(manual ${CMAKE_BINARY_DIR}/installed/manual)
 add_custom_command(OUTPUT ${manual}/tusk.1
   COMMAND ${CMAKE_COMMAND} -E rm -rf ${manual}
   COMMAND ${CMAKE_COMMAND} -E make_directory ${manual}
   COMMAND tusk manual ${manual}
-  DEPENDS tusk COMMENT "manual pages")
+  DEPENDS tusk tusk_flow ${tusk_sql_programs} COMMENT "manual pages")
 add_custom_target(tusk_manual DEPENDS ${manual}/tusk.1)
 add_dependencies(installable tusk_manual)
 if(TUSK_HAS_INGEST)

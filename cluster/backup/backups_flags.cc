@@ -1,5 +1,6 @@
 #include "cluster/backup/backups_flags.h"
 
+#include "common/base/units.h"
 #include "common/cli/command_line.h"
 
 namespace tusk::cluster::backup {
@@ -41,7 +42,9 @@ std::optional<int> ParseBackupsFlags(const std::vector<std::string>& arguments, 
   restore->add_option("--to", flags->to, "Another path or name for it");
   CLI::App* const choice = expire->add_option_group("Which")->require_option();
   choice->add_option("--keep", flags->keep, "Keep so many of the newest complete backups")->check(CLI::Range(1, 1'000'000));
-  choice->add_option("--older-than", flags->older_than, "Keep those that are younger, such as 30d, and the newest one");
+  choice->add_option("--older-than", flags->older_than, "Keep those that are younger, such as 30d, and the newest one")
+      ->type_name("DURATION")
+      ->check([](const std::string& age) { return age.empty() ? std::string() : ParseDuration(age).status().message(); });
   choice->add_option("--backup", flags->backup, "Delete just this one")->excludes("--keep", "--older-than");
   // An unset variable in a script must not turn into the default, which is everything.
   for (CLI::App* verb : {verify, restore, choice}) {

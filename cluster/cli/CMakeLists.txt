@@ -3,7 +3,7 @@ tusk_library(cluster_options
     load_config.cc manual_page.cc
   DEPS tusk::common_base tusk::common_cli tusk::common_config tusk::common_storage tusk::dfs_protocol EXPAT::EXPAT)
 tusk_library(cluster_cli
-  SOURCES command.cc console_link.cc hadoop_client_files.cc hadoop_program.cc java_command.cc live_values.cc login_command.cc
+  SOURCES command.cc command_trees.cc console_link.cc hadoop_client_files.cc hadoop_program.cc help.cc java_command.cc live_values.cc login_command.cc
     own_address.cc security_command.cc self_description.cc tusk.cc
   DEPS tusk::cluster_options tusk::ingest_collect_command tusk::cluster_launcher tusk::cluster_doctor tusk::cluster_logs tusk::cluster_trace
        tusk::cluster_backup tusk::cluster_haadmin tusk::cluster_net_commands

@@ -20,6 +20,8 @@ struct Command {
   bool daemon = false;
   std::string example = {};            // of a daemon: its settings in the example of --help
   bool works_without_cluster = false;  // even if this process cannot prove who it is
+  // The heading under which `tusk --help` lists the command.
+  std::string task = {};
 };
 
 config::Config::Schema AllSettings();

@@ -10,13 +10,6 @@ std::string_view Bare(std::string_view word) { return word.substr(std::min(word.
 
 std::string FirstLine(const std::string& text) { return text.substr(0, text.find('\n')); }
 
-const cli::CommandTree* FindCommand(const cli::CommandTree& tree, std::string_view word) {
-  const auto found = std::find_if(tree.commands.begin(), tree.commands.end(), [&](const cli::CommandTree& command) {
-    return command.name == word || (command.name.starts_with('-') && word.starts_with('-') && Bare(command.name) == Bare(word));
-  });
-  return found == tree.commands.end() ? nullptr : &*found;
-}
-
 const cli::CommandFlag* FindFlag(const cli::CommandTree& tree, std::string_view word) {
   const auto found = std::find_if(tree.flags.begin(), tree.flags.end(), [&](const cli::CommandFlag& flag) {
     return std::any_of(flag.names.begin(), flag.names.end(), [&](const std::string& name) { return Bare(name) == Bare(word); });
@@ -75,6 +68,25 @@ Completion NextWord(const Place& place, const std::string& begun) {
 }
 
 }  // namespace
+
+const cli::CommandTree* FindCommand(const cli::CommandTree& tree, std::string_view word) {
+  const auto lists = [](std::string_view verb) { return verb == "ls" || verb == "list"; };
+  const auto found = std::find_if(tree.commands.begin(), tree.commands.end(), [&](const cli::CommandTree& command) {
+    return command.name == word || (lists(command.name) && lists(word)) ||
+           (command.name.starts_with('-') && word.starts_with('-') && Bare(command.name) == Bare(word));
+  });
+  return found == tree.commands.end() ? nullptr : &*found;
+}
+
+bool IsUnclaimedFlag(const cli::CommandTree& command, const std::vector<std::string>& words) {
+  const Place place = Walk(command, words);
+  if (place.waits_for_value != nullptr || place.flags_ended || place.command->name == "streaming") return false;
+  for (size_t i = 0; i < std::min(place.words.size(), place.command->words.size()); ++i) {
+    const std::string& name = place.command->words[i].name;
+    if (name == "binary" || name == "COMMAND" || name == "WORDS") return false;
+  }
+  return FindFlag(*place.command, words.back()) == nullptr;
+}
 
 std::vector<Candidate> Beginning(const std::string& begun, std::vector<Candidate> all) {
   const bool dashed = begun.starts_with('-');

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "common/cli/command_tree.h"
@@ -22,6 +23,13 @@ struct Completion {
 // `words` come after the command's own name; the last one is being typed and may be empty. Dashes are as the user likes them:
 // -fi finds --files.
 Completion Complete(const cli::CommandTree& command, const std::vector<std::string>& words);
+
+// Returns the verb of `tree` that the word names, or null.
+const cli::CommandTree* FindCommand(const cli::CommandTree& tree, std::string_view word);
+
+// Whether the last word stands where a flag can, and the command has no such flag. A flag's value is claimed, and so is what follows
+// `--` or a program that the command runs.
+bool IsUnclaimedFlag(const cli::CommandTree& command, const std::vector<std::string>& words);
 
 // Those of `all` that begin with `begun`, dashes apart.
 std::vector<Candidate> Beginning(const std::string& begun, std::vector<Candidate> all);

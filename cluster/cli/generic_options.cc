@@ -1,5 +1,9 @@
 #include "cluster/cli/generic_options.h"
 
+#include <algorithm>
+
+#include "cluster/cli/completion.h"
+
 namespace tusk::cluster {
 namespace {
 
@@ -69,6 +73,31 @@ Result<GenericOptions> TakeGenericOptions(const std::vector<std::string>& argume
   }
   options.rest.assign(arguments.begin() + static_cast<ptrdiff_t>(at), arguments.end());
   return options;
+}
+
+bool TakesGenericOptions(std::string_view command) {
+  constexpr std::string_view kOthers[] = {"sql", "hive", "load", "pig", "mahout", "sqoop", "profile", "verify", "oozie", "java"};
+  return std::ranges::count(kOthers, command) == 0;
+}
+
+bool IsConfFlag(std::string_view word) { return word == "--conf" || word.starts_with("--conf="); }
+
+Result<std::optional<std::string>> TakeConfFlag(const cli::CommandTree& command, std::vector<std::string>* arguments) {
+  std::optional<std::string> file;
+  std::vector<std::string> kept;
+  for (size_t at = 0; at < arguments->size(); ++at) {
+    const std::string& word = (*arguments)[at];
+    kept.emplace_back("--conf");
+    if (!IsConfFlag(word) || !IsUnclaimedFlag(command, kept)) {
+      kept.back() = word;
+      continue;
+    }
+    kept.pop_back();
+    file = word != "--conf" ? word.substr(word.find('=') + 1) : ++at < arguments->size() ? (*arguments)[at] : "";
+    if (file->empty()) return InvalidArgument(std::string("--conf wants ") + ValueOf(Option::kConf));
+  }
+  *arguments = std::move(kept);
+  return file;
 }
 
 }  // namespace tusk::cluster

@@ -7,10 +7,13 @@
 // Thread: pure functions.
 #pragma once
 
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "common/base/result.h"
+#include "common/cli/command_tree.h"
 #include "dfs/protocol/properties.h"
 
 namespace tusk::cluster {
@@ -27,5 +30,12 @@ struct GenericOptions {
 
 // Takes the generic options at the front of `arguments`; stops at the first other word.
 Result<GenericOptions> TakeGenericOptions(const std::vector<std::string>& arguments, const char* tusk_conf);
+
+// Whether generic options may also follow the command's name. The other commands have flags of their own there, such as -D.
+bool TakesGenericOptions(std::string_view command);
+
+bool IsConfFlag(std::string_view word);
+// Removes --conf FILE from anywhere among the command's own arguments, unless they claim it, and returns the last such file.
+Result<std::optional<std::string>> TakeConfFlag(const cli::CommandTree& command, std::vector<std::string>* arguments);
 
 }  // namespace tusk::cluster

@@ -5,12 +5,15 @@
 #include <cstdio>
 #include <ctime>
 #include <filesystem>
+#include <iostream>
 #include <set>
 
 #include "cluster/cli/hadoop_client_files.h"
+#include "common/base/json_writer.h"
 #include "common/base/login_name.h"
 #include "common/base/try.h"
 #include "common/cli/command_line.h"
+#include "common/cli/duration_flag.h"
 #include "common/login/delegation_token.h"
 #include "common/net/cancelled_token.h"
 #include "common/net/revoked_user.h"
@@ -33,7 +36,7 @@ constexpr std::string_view kSecurityProgram = "tusk security";
 struct SecurityFlags {
   std::string directory, user, file, hadoop, token_id, renewed = "daemon";
   std::vector<std::string> hosts;
-  bool daemon = false;
+  bool daemon = false, json = false;
   int token_days = 30, certificate_days = 825;
 };
 
@@ -128,7 +131,7 @@ std::string TokenExpiryText(const net::Identity& token) {
   return {text.data(), std::strftime(text.data(), text.size(), "%Y-%m-%dT%H:%M:%SZ", &time)};
 }
 
-Status ListTokens(const std::string& directory, const config::Config& config) {
+Status ListTokens(const std::string& directory, bool wants_json, const config::Config& config) {
   TUSK_ASSIGN(const auto namenodes, TokenRegistryOf(config));
   TUSK_ASSIGN(const net::TokenState state, security::FetchTokenState(namenodes));
   TUSK_ASSIGN(auto tokens, security::ReadIssuedTokens(directory));
@@ -139,13 +142,18 @@ Status ListTokens(const std::string& directory, const config::Config& config) {
   }
   std::erase_if(tokens, net::IsCancellation);
   constexpr char kRow[] = "%-36s %-12s %-20s %s\n";
-  std::printf(kRow, "ID", "USER", "EXPIRES", "STATE");
+  JsonLines json(wants_json ? &std::cout : nullptr);
+  if (!json) std::printf(kRow, "ID", "USER", "EXPIRES", "STATE");
   for (const net::Identity& token : tokens) {
     const std::string id = net::ToText(token);
     const char* const status = !net::CheckNotRevoked(token, state).ok() ? "revoked"
                                : token.expires_s <= net::SecondsNow()   ? "expired"
                                                                         : "valid";
-    std::printf(kRow, id.c_str(), token.user.c_str(), TokenExpiryText(token).c_str(), status);
+    if (json) {
+      json.Next().Object("id", id, "user", token.user, "expires", TokenExpiryText(token), "state", status);
+    } else {
+      std::printf(kRow, id.c_str(), token.user.c_str(), TokenExpiryText(token).c_str(), status);
+    }
   }
   return OkStatus();
 }
@@ -196,7 +204,9 @@ int RunSecurity(const std::vector<std::string>& arguments, const config::Config&
   };
   CLI::App* token = with_folder(app.add_subcommand("token", "Make a token, with which a user is known to every daemon"));
   token->add_option("USER", flags.user, "The user's name")->required();
-  token->add_option("--days", flags.token_days, "Days until it expires")->capture_default_str()->check(CLI::Range(1, 3650));
+  cli::AddDuration(*token, "--valid-for,--days", flags.token_days, cli::kInDays, "How long it is valid")
+      ->capture_default_str()
+      ->check(CLI::Range(1, 3650));
   token->add_option("--file", flags.file, "Write it there, for its owner alone, instead of printing it");
   token->add_option("--hadoop", flags.hadoop, "Write a token file and settings for Hadoop's clients to this directory instead")
       ->excludes("--file");
@@ -204,6 +214,7 @@ int RunSecurity(const std::vector<std::string>& arguments, const config::Config&
       "Example: tusk security token ann --days 30 --file ann.token\nAnn sets security.token_file, or "
       "TUSK_SECURITY_TOKEN_FILE, to where she keeps it; browsers and curl take it as her password.");
   CLI::App* tokens = with_folder(app.add_subcommand("tokens", "List the tokens that were made here, and all revoked tokens"));
+  tokens->add_flag("--json", flags.json, "For programs");
   tokens->footer("Example: tusk security tokens");
   CLI::App* revoke = app.add_subcommand("revoke", "Revoke one token for good; every daemon refuses it within about a second");
   CLI::Option* id = revoke->add_option("TOKEN_ID", flags.token_id, "The token's ID, from `tusk security tokens`");
@@ -217,14 +228,14 @@ int RunSecurity(const std::vector<std::string>& arguments, const config::Config&
   certificate->add_flag("--daemon", flags.daemon, "For a daemon, which acts for every user");
   certificate->add_option("--host", flags.hosts, "Of a daemon: a name or address of it; may be repeated")
       ->allow_extra_args(false);
-  certificate->add_option("--days", flags.certificate_days, "Days until it expires")
+  cli::AddDuration(*certificate, "--valid-for,--days", flags.certificate_days, cli::kInDays, "How long it is valid")
       ->capture_default_str()
       ->check(CLI::Range(1, 3650));
   certificate->footer("Example: tusk security certificate node4 --daemon --host node4 --host 10.0.0.4");
   CLI::App* renew = with_folder(app.add_subcommand("renew", "Renew a certificate; daemons load it without a restart"));
   renew->add_option("NAME", flags.renewed, "The certificate, NAME.pem")->capture_default_str();
   renew->add_option("--host", flags.hosts, "A further name or address of a daemon; may be repeated")->allow_extra_args(false);
-  renew->add_option("--days", flags.certificate_days, "How long it is valid, from now")
+  cli::AddDuration(*renew, "--valid-for,--days", flags.certificate_days, cli::kInDays, "How long it is valid, from now")
       ->capture_default_str()
       ->check(CLI::Range(1, 3650));
   renew->footer("Example: tusk security renew --host node4\nThen copy daemon.pem to the other machines.");
@@ -248,7 +259,7 @@ int RunSecurity(const std::vector<std::string>& arguments, const config::Config&
     return cli::kExitUsage;
   }
   if (token->parsed()) return GiveToken(flags, config);
-  if (tokens->parsed()) return finish(ListTokens(FolderOf(flags, config), config));
+  if (tokens->parsed()) return finish(ListTokens(FolderOf(flags, config), flags.json, config));
   if (renew->parsed())
     return Tell(security::RenewCertificateFile(FolderOf(flags, config), flags.renewed, flags.hosts, flags.certificate_days));
   return Tell(security::AddCertificate(

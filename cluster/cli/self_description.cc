@@ -2,62 +2,33 @@
 
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <cstdio>
 #include <cstdlib>
 #include <fstream>
 #include <iostream>
 
+#include "cluster/cli/command_trees.h"
 #include "cluster/cli/completion.h"
 #include "cluster/cli/generic_options.h"
 #include "cluster/cli/live_values.h"
 #include "cluster/cli/load_config.h"
 #include "cluster/cli/manual_page.h"
-#include "cluster/launcher/commands.h"
 #include "common/cli/command_tree.h"
 #include "common/cli/exit_code.h"
 #include "common/config/usual_file.h"
-#include "sqlgateway/tools/shell/flags.h"
-#include "sqlgateway/tools/shell/hive_flags.h"
 
 namespace tusk::cluster {
 namespace {
 
-// All that a command shows of itself: it is run for that, and does nothing else.
-cli::CommandTree TreeOfCommand(const Command& command) {
-  const auto shown = cli::AskForTree([&] {
-    sql::shell::SqlFlags sql;
-    if (command.daemon) {
-      ParseDaemon(command, {});
-    } else if (command.name == "cluster") {
-      RunCluster({}, "");
-    } else if (command.name == "sql") {
-      sql::shell::ParseSqlFlags({}, &sql);
-    } else if (command.name == "hive") {
-      sql::shell::HiveFlags hive;
-      sql::shell::ParseHiveFlags({}, &hive);
-    } else if (command.run) {
-      command.run({}, config::Config::Defaults(AllSettings()));
-    }
-  });
-  cli::CommandTree tree = shown.value_or(cli::CommandTree{});
-  tree.name = "tusk " + command.name;
-  if (tree.about.empty()) tree.about = command.help;
-  return tree;
+void OfferFlag(const cli::CommandFlag& flag, cli::CommandTree& command) {
+  if (std::ranges::count(command.flags, flag.names, &cli::CommandFlag::names) == 0) command.flags.push_back(flag);
 }
 
-// The commands with a line each.
-cli::CommandTree TreeOfProgram(const std::vector<Command>& commands) {
-  cli::CommandTree tree{
-      .name = "tusk",
-      .about = "a distributed file system and MapReduce engine",
-      .flags = {{.names = {"--conf"},
-                 .value = "FILE",
-                 .help = "Where the cluster is; default: that of TUSK_CONF, else /etc/tusk/tusk.toml"},
-                {.names = {"--set"}, .value = "SETTING", .help = "A setting that overrides the file's: section.key=value"},
-                {.names = {"--version"}, .help = "The version of this program"}}};
-  for (const Command& command : commands) tree.commands.push_back({.name = command.name, .about = command.help});
-  return tree;
+void OfferFlagInAllVerbs(const cli::CommandFlag& flag, cli::CommandTree& command) {
+  OfferFlag(flag, command);
+  for (cli::CommandTree& verb : command.commands) OfferFlagInAllVerbs(flag, verb);
 }
 
 }  // namespace
@@ -65,6 +36,7 @@ cli::CommandTree TreeOfProgram(const std::vector<Command>& commands) {
 int ShowCompletions(const std::vector<Command>& commands, Arguments words) {
   ::alarm(3);  // nobody waits longer for a cluster that does not answer
   if (!words.empty() && words.front() == "--") words.erase(words.begin());
+  if (words.size() > 1 && words.front() == "help") words.erase(words.begin());
   if (words.empty()) words.emplace_back();
   cli::CommandTree program = TreeOfProgram(commands);
   const Arguments before(words.begin(), words.end() - 1);
@@ -73,19 +45,30 @@ int ShowCompletions(const std::vector<Command>& commands, Arguments words) {
     return taken.ok() ? std::move(*taken) : GenericOptions{};  // one that is being typed
   };
   GenericOptions options = take(before, std::getenv("TUSK_CONF"));
+  std::string name;
   for (size_t i = 0; i < commands.size() && !options.rest.empty(); ++i) {
     if (commands[i].name != options.rest.front()) continue;
     cli::CommandTree& command = program.commands[i];
-    command = TreeOfCommand(commands[i]);
+    const auto tree = TreeOfCommand(commands[i]);
+    if (!tree.ok()) return cli::Fail("tusk complete", tree.status());
+    command = *tree;
     command.name = commands[i].name;
-    const bool has_generic_flags = commands[i].daemon || command.name == "sql" || command.name == "hive";  // of its own
-    if (!has_generic_flags) command.flags.insert(command.flags.end(), program.flags.begin(), program.flags.end());
+    name = command.name;
+    for (const cli::CommandFlag& flag : program.flags) {
+      if (flag.names.front() == "--conf") OfferFlagInAllVerbs(flag, command);
+      if (flag.names.front() == "--set" && TakesGenericOptions(name)) OfferFlag(flag, command);
+    }
     const Arguments behind(options.rest.begin() + 1, options.rest.end());
     options = take(behind, options.config_file.c_str());
+    if (const auto file = TakeConfFlag(LinkedTreeOf(commands[i]), &options.rest); file.ok() && *file)
+      options.config_file = **file;
     break;
   }
+  program.commands.push_back({.name = "help", .about = "The help of a command"});
   Completion completion = Complete(program, words);
-  if (!completion.value_name.empty()) {
+  // Only in `tusk config` is a NAME that of a setting, and a PATH of `tusk coord` is not in the DFS.
+  const bool is_homonym = completion.value_name == "NAME" ? name != "config" : completion.value_name == "PATH" && name == "coord";
+  if (!completion.value_name.empty() && !is_homonym) {
     if (options.config_file.empty()) options.config_file = config::UsualFile();
     const auto config = LoadConfig(AllSettings(), options, {.command = "complete"});
     if (config.ok()) {
@@ -103,7 +86,9 @@ int WriteManual(const std::vector<Command>& commands, const Arguments& arguments
   std::vector<ManualPage> pages{PageOfProgram(TreeOfProgram(commands)),
                                 PageOfSettings(config::Config::Defaults(AllSettings()).Show())};
   for (const Command& command : commands) {
-    pages.push_back(PageOfCommand(TreeOfCommand(command), command.daemon || command.name == "ingest" ? 8 : 1));
+    const auto tree = TreeOfCommand(command);
+    if (!tree.ok()) return cli::Fail("tusk manual", tree.status());
+    pages.push_back(PageOfCommand(*tree, command.daemon || command.name == "ingest" ? 8 : 1));
   }
   for (const ManualPage& page : pages) {
     const std::string path = arguments[0] + "/" + page.name + "." + std::to_string(page.section);

@@ -2,6 +2,7 @@
 
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <cstdio>
 #include <cstdlib>
@@ -12,11 +13,13 @@
 
 #include "cluster/backup/commands.h"
 #include "cluster/cli/command.h"
+#include "cluster/cli/command_trees.h"
 #include "cluster/cli/console_link.h"
 #include "cluster/cli/generic_options.h"
 #include "cluster/cli/getconf.h"
 #include "cluster/cli/hadoop_files.h"
 #include "cluster/cli/hadoop_service_ids.h"
+#include "cluster/cli/help.h"
 #include "cluster/cli/java_command.h"
 #include "cluster/cli/load_config.h"
 #include "cluster/cli/login_command.h"
@@ -34,12 +37,12 @@
 #include "cluster/net/pages.h"
 #include "cluster/trace/commands.h"
 #include "common/base/json_writer.h"
-#include "common/base/nearest.h"
 #include "common/base/try.h"
 #include "common/base/version.h"
 #include "common/cli/command_line.h"
 #include "common/cli/command_tree.h"
 #include "common/cli/terminal_output.h"
+#include "common/cli/tree_json.h"
 #include "common/config/config.h"
 #include "common/config/usual_file.h"
 #include "common/http/common_pages.h"
@@ -69,6 +72,7 @@
 #include "mapreduce/distcp/options.h"
 #include "sqlgateway/server/command/commands.h"
 #include "sqlgateway/tools/shell/hive_flags.h"
+#include "sqlgateway/tools/shell/load_flags.h"
 #include "sqlgateway/values/protocol/settings.h"
 
 namespace tusk::cluster {
@@ -183,86 +187,102 @@ std::vector<Command> Commands(const Arguments& all_words, const LinkedParts& par
       return dfs::RunSnapshots(command, arguments, config);
     };
   };
-  return {
-      {"dfs", "Files: -ls -put -get -cat -mkdir -rm ... (as `hdfs dfs`)", dfs::RunDfs},
-      {"fs", "The same (as `hadoop fs`)", dfs::RunDfs},
-      {"distcp", "Copies trees within a cluster, between clusters, or from and to HDFS (as `hadoop distcp`)", RunDistCp},
-      {"dfsadmin", "The state of the DFS and of its nodes: -report, -safemode, -decommission ...", dfs::RunDfsAdmin},
-      {"haadmin", "Standby NameNodes and JobTrackers: status, -failover, member add ... (as `hdfs haadmin`)", RunHaAdmin},
-      {"balancer", "Moves replicas from full DataNodes to empty ones: status, start, pause", dfs::RunBalancer},
-      {"storagepolicies", "Which files are stored on SSD, disk or archive: -setStoragePolicy ...", dfs::RunStoragePolicies},
-      {"fsck", "Whether every block has its replicas", dfs::RunFsck},
-      {"debug", "recoverLease: takes a file from its writer and closes it", dfs::RunDebug},
-      {"lsSnapshottableDir", "The directories that allow snapshots", snapshots("lsSnapshottableDir")},
-      {"lsSnapshot", "The snapshots of a directory", snapshots("lsSnapshot")},
-      {"snapshotDiff", "What changed between two snapshots of a directory, or since one", snapshots("snapshotDiff")},
-      {"mount", "The DFS as a folder of this machine (FUSE)", dfs::RunMount},
-      {"job", "Jobs: submit, list, status, wait, kill, counters, logs, history, diff, diagnose", RunJobCommand},
-      {"stream", "Streams: submit, list, status, stop, logs", mr::RunStream},
-      {"collect", "Sends log files, the journal and syslog into the DFS or tables, exactly once", collect},
-      {"coord", "Locks and configuration: ls, get, set, create, delete, watch, lock ...", coordination::RunCoord},
-      {"tablets", "Sorted tables: create, put, get, scan, count ... (the verbs of HBase's shell)", tablet_shell},
-      {"sql", "SQL statements, as psql", nullptr},
-      {"hive", "Statements and scripts in Hive's language, as hive and beeline", nullptr},
-      {"pig", "Scripts in Pig Latin, as pig", nullptr},
-      {"mahout", "Similar items and recommendations from text files, as mahout", nullptr},
-      {"flow",
-       "Workflows: check, plan, run, add, status, why, logs, rerun, backfill, pause, kill ...",
-       of_workflows("tusk flow", parts.run_flow),
-       false,
-       {},
-       true},
-      {"oozie", "Oozie's workflows and coordinators, as oozie", of_workflows("tusk oozie", parts.run_oozie)},
-      {"sqoop", "Imports from and exports to other databases, with Sqoop's flags", nullptr},
-      {"profile", "NULLs, distinct values, ranges, repeated keys and rule violations of a table or query", nullptr},
-      {"verify", "Proves that tables equal their source database, and names the rows that differ", nullptr},
-      {"sqlpassword", "A line for the users' file of the SQL gateway", sql::RunSqlPassword},
-      {"cluster", "A local cluster: start, status, stop, kill, restart, grow, logs", nullptr},
-      {"backups", "Backups of everything, to a directory, S3 or another cluster: create, list, verify, restore, expire", backups},
-      {"backup", "Copies only the metadata of the running NameNode, JobTracker and coordinators into a directory", RunBackup},
-      {"restore", "Verifies a backup and builds the directories of stopped masters from it", RunRestore},
-      {"doctor", "Everything that is wrong with the cluster, each with its cause and the command to run", RunDoctor},
-      {"health", "Uses each service once, as a client does, and reports how long it took", RunHealth},
-      {"net", "The network: check, matrix, connections, pools, test, monitor, tune, haproxy, nginx", RunNet},
-      {"logs", "What all daemons log, in order: --follow, --since 10m, --level error, --kinds, --summary", RunLogs},
-      {"trace", "The trace of a request through all daemons, as a waterfall; the slowest recent requests", RunTrace},
-      {"support-bundle", "Status, settings, metrics, logs and facts about machines in one file, to send with a support request",
-       RunSupportBundle},
-      {"config",
-       "Settings, their values and origins; get, set, history ... while the NameNode runs",
-       ShowConfig,
-       false,
-       {},
-       true},
-      {"security", "TLS between all processes: init, token, certificate, show", RunSecurity},
-      {"login", "Gets a token for a Kerberos ticket, a password or a JWT", RunLogin},
-      {"java", "Runs a Java class with Hadoop's jars on this cluster's files", RunJava},
-      {"owned", "What a user owns in all services; --give-to hands it over", of_workflows("tusk owned", parts.run_owned)},
-      {"getconf", "Settings by Hadoop's names: -confKey dfs.blocksize, -namenodes ... (as `hdfs getconf`)", RunGetConf},
-      {"namenode", "Daemon: the namespace of the DFS", daemon(dfs::RunNameNode), true, " --set dfs.namenode_dir=/data/tusk-name"},
-      {"datanode", "Daemon: stores blocks", daemon(dfs::RunDataNode), true,
-       " --set dfs.datanode_dir=/data/tusk --set dfs.datanode_host=10.0.0.7"},
-      {"jobtracker", "Daemon: schedules jobs", daemon(mr::RunJobTracker), true,
-       " --set mapreduce.jobtracker_dir=/data/tusk-jobs"},
-      {"tasktracker", "Daemon: runs tasks", daemon(mr::RunTaskTracker), true,
-       " --set mapreduce.tasktracker_dir=/data/tusk-tasks --set mapreduce.tasktracker_host=10.0.0.7"},
-      {"scheduler", "Daemon: runs workflows", scheduler, true, " --set scheduler.dir=/data/tusk-flows"},
-      {"coordinator", "Daemon: locks, membership and configuration for ZooKeeper clients", daemon(coordination::RunCoordinator),
-       true, " --set coordination.dir=/data/tusk-coordination"},
-      {"tabletserver", "Daemon: sorted tables for Bigtable's clients", tablet_server, true,
-       " --set tablets.address=10.0.0.7:8086"},
-      {"sqlgateway", "Daemon: SQL for PostgreSQL clients", daemon(sql::RunSqlGateway), true, " --set sql.address=0.0.0.0:5432"},
-      {"ingest", "Daemon: rows into tables for BigQuery's clients; its verbs load files and retry dead letters", ingest},
-      {"console", "Daemon: one web site for the whole cluster, with an SQL editor", console, true,
-       " --set console.address=0.0.0.0:8888"},
-      {"version", "The version of this program", nullptr},
+  std::vector<Command> commands;
+  const auto add = [&commands](const char* task, std::initializer_list<Command> group) {
+    for (const Command& command : group) commands.emplace_back(command).task = task;
   };
+  add("Work with files",
+      {{"dfs", "Files: -ls -put -get -cat -mkdir -rm ... (as `hdfs dfs`)", dfs::RunDfs},
+       {"fs", "The same (as `hadoop fs`)", dfs::RunDfs},
+       {"distcp", "Copies trees within a cluster, between clusters, or from and to HDFS (as `hadoop distcp`)", RunDistCp},
+       {"mount", "The DFS as a folder of this machine (FUSE)", dfs::RunMount},
+       {"lsSnapshottableDir", "The directories that allow snapshots", snapshots("lsSnapshottableDir")},
+       {"lsSnapshot", "The snapshots of a directory", snapshots("lsSnapshot")},
+       {"snapshotDiff", "What changed between two snapshots of a directory, or since one", snapshots("snapshotDiff")}});
+  add("Query and change data",
+      {{"sql", "SQL statements, as psql", nullptr},
+       {"hive", "Statements and scripts in Hive's language, as hive and beeline", nullptr},
+       {"tablets", "Sorted tables: create, put, get, scan, count ... (the verbs of HBase's shell)", tablet_shell},
+       {"coord", "Locks and configuration: ls, get, set, create, delete, watch, lock ...", coordination::RunCoord}});
+  add("Load and check data",
+      {{"load", "Makes a table from a local file of CSV, JSON, Excel, Parquet, Avro or ORC", nullptr},
+       {"collect", "Sends log files, the journal and syslog into the DFS or tables, exactly once", collect},
+       {"ingest", "Daemon: rows into tables for BigQuery's clients; its verbs load files and retry dead letters", ingest},
+       {"sqoop", "Imports from and exports to other databases, with Sqoop's flags", nullptr},
+       {"profile", "NULLs, distinct values, ranges, repeated keys and rule violations of a table or query", nullptr},
+       {"verify", "Proves that tables equal their source database, and names the rows that differ", nullptr}});
+  add("Run jobs, streams and workflows",
+      {{"job", "Jobs: submit, list, status, wait, kill, counters, logs, history, diff, diagnose", RunJobCommand},
+       {"stream", "Streams: submit, list, status, stop, logs", mr::RunStream},
+       {"flow",
+        "Workflows: check, plan, run, add, status, why, logs, rerun, backfill, pause, kill ...",
+        of_workflows("tusk flow", parts.run_flow),
+        false,
+        {},
+        true},
+       {"oozie", "Oozie's workflows and coordinators, as oozie", of_workflows("tusk oozie", parts.run_oozie)},
+       {"pig", "Scripts in Pig Latin, as pig", nullptr},
+       {"mahout", "Similar items and recommendations from text files, as mahout", nullptr},
+       {"java", "Runs a Java class with Hadoop's jars on this cluster's files", RunJava}});
+  add("Run a cluster",
+      {{"cluster", "A local cluster: start, status, stop, kill, restart, grow, logs", nullptr},
+       {"config",
+        "Settings, their values and origins; get, set, history ... while the NameNode runs",
+        ShowConfig,
+        false,
+        {},
+        true},
+       {"getconf", "Settings by Hadoop's names: -confKey dfs.blocksize, -namenodes ... (as `hdfs getconf`)", RunGetConf},
+       {"dfsadmin", "The state of the DFS and of its nodes: -report, -safemode, -decommission ...", dfs::RunDfsAdmin},
+       {"haadmin", "Standby NameNodes and JobTrackers: status, -failover, member add ... (as `hdfs haadmin`)", RunHaAdmin},
+       {"balancer", "Moves replicas from full DataNodes to empty ones: status, start, pause", dfs::RunBalancer},
+       {"storagepolicies", "Which files are stored on SSD, disk or archive: -setStoragePolicy ...", dfs::RunStoragePolicies},
+       {"version", "The version of this program", nullptr}});
+  add("Find and fix problems",
+      {{"doctor", "Everything that is wrong with the cluster, each with its cause and the command to run", RunDoctor},
+       {"health", "Uses each service once, as a client does, and reports how long it took", RunHealth},
+       {"logs", "What all daemons log, in order: --follow, --since 10m, --level error, --kinds, --summary", RunLogs},
+       {"trace", "The trace of a request through all daemons, as a waterfall; the slowest recent requests", RunTrace},
+       {"net", "The network: check, matrix, connections, pools, test, monitor, tune, haproxy, nginx", RunNet},
+       {"fsck", "Whether every block has its replicas", dfs::RunFsck},
+       {"debug", "recoverLease: takes a file from its writer and closes it", dfs::RunDebug},
+       {"support-bundle", "Status, settings, metrics, logs and facts about machines in one file, to send with a support request",
+        RunSupportBundle}});
+  add("Back up and restore",
+      {{"backups", "Backups of everything, to a directory, S3 or another cluster: create, list, verify, restore, expire",
+        backups},
+       {"backup", "Copies only the metadata of the running NameNode, JobTracker and coordinators into a directory", RunBackup},
+       {"restore", "Verifies a backup and builds the directories of stopped masters from it", RunRestore}});
+  add("Manage users and security",
+      {{"login", "Gets a token for a Kerberos ticket, a password or a JWT", RunLogin},
+       {"security", "TLS between all processes: init, token, certificate, show", RunSecurity},
+       {"sqlpassword", "A line for the users' file of the SQL gateway", sql::RunSqlPassword},
+       {"owned", "What a user owns in all services; --give-to hands it over", of_workflows("tusk owned", parts.run_owned)}});
+  add("Start a daemon",
+      {{"namenode", "Daemon: the namespace of the DFS", daemon(dfs::RunNameNode), true,
+        " --set dfs.namenode_dir=/data/tusk-name"},
+       {"datanode", "Daemon: stores blocks", daemon(dfs::RunDataNode), true,
+        " --set dfs.datanode_dir=/data/tusk --set dfs.datanode_host=10.0.0.7"},
+       {"jobtracker", "Daemon: schedules jobs", daemon(mr::RunJobTracker), true,
+        " --set mapreduce.jobtracker_dir=/data/tusk-jobs"},
+       {"tasktracker", "Daemon: runs tasks", daemon(mr::RunTaskTracker), true,
+        " --set mapreduce.tasktracker_dir=/data/tusk-tasks --set mapreduce.tasktracker_host=10.0.0.7"},
+       {"scheduler", "Daemon: runs workflows", scheduler, true, " --set scheduler.dir=/data/tusk-flows"},
+       {"coordinator", "Daemon: locks, membership and configuration for ZooKeeper clients", daemon(coordination::RunCoordinator),
+        true, " --set coordination.dir=/data/tusk-coordination"},
+       {"tabletserver", "Daemon: sorted tables for Bigtable's clients", tablet_server, true,
+        " --set tablets.address=10.0.0.7:8086"},
+       {"sqlgateway", "Daemon: SQL for PostgreSQL clients", daemon(sql::RunSqlGateway), true, " --set sql.address=0.0.0.0:5432"},
+       {"console", "Daemon: one web site for the whole cluster, with an SQL editor", console, true,
+        " --set console.address=0.0.0.0:8888"}});
+  return commands;
 }
 
 bool IsDatabaseTool(const std::string& command) { return command == "sqoop" || command == "profile" || command == "verify"; }
 
 int RunSqlClient(const std::string& command, const GenericOptions& before, const Arguments& arguments) {
   Arguments words;
+  if (command == "load") words.emplace_back(sql::shell::kLoadModeFlag);
   if (command == "hive") words.emplace_back(sql::shell::kHiveModeFlag);
   if (!before.config_file.empty()) ::setenv("TUSK_CONF", before.config_file.c_str(), 1);
   for (const auto& [name, value] : before.settings) words.insert(words.end(), {"--set", name + "=" + value});
@@ -288,21 +308,6 @@ int RunOwnProgram(const std::string& command, const GenericOptions& before, Argu
     ::setenv(variable.c_str(), value.c_str(), 1);
   }
   return cli::Fail("tusk " + command, HandOver("tusk_" + command, std::move(arguments)));
-}
-
-void PrintHelp(const std::vector<Command>& commands) {
-  std::printf(
-      "Tusk: a distributed file system and MapReduce engine.\n\nusage: tusk [--conf FILE] [--set section.key=value]... COMMAND "
-      "...\n\nCommands:\n");
-  for (const Command& command : commands) std::printf("  %-18s %s\n", command.name.c_str(), command.help.c_str());
-  std::printf(
-      "\nEvery command finds its cluster through --conf FILE, the environment variable TUSK_CONF or /etc/tusk/tusk.toml, and has "
-      "its own --help.\n\n"
-      "Examples:\n"
-      "  tusk cluster start --nodes 3 --dir /tmp/tusk\n"
-      "  export TUSK_CONF=/tmp/tusk/tusk.toml\n"
-      "  tusk dfs -put notes.txt /notes.txt\n"
-      "  tusk dfs -ls /\n");
 }
 
 // What the process of every daemon has, whichever it is.
@@ -343,6 +348,8 @@ Result<std::unique_ptr<security::TokenFollower>> FollowRevokedTokens(const Comma
 int Run(Command command, GenericOptions options, const std::vector<std::string>& hadoop_files) {
   if (command.name == "ingest") command.daemon = options.rest.empty();  // without a verb
   if (command.name == "version") {
+    if (options.rest == Arguments{"--help"})
+      return std::printf("%s\n\nusage: tusk version\n", command.help.c_str()), cli::kExitOk;
     std::printf("tusk %s\n", std::string(Version()).c_str());
     return cli::kExitOk;
   }
@@ -391,6 +398,24 @@ int Run(Command command, GenericOptions options, const std::vector<std::string>&
   return command.run(options.rest, *config);
 }
 
+// `options` are those before the command's name, with which their `rest` begins. This adds those after the name, and removes it.
+Result<GenericOptions> WithOptionsOfCommand(const Command& command, GenericOptions options) {
+  options.rest.erase(options.rest.begin());
+  if (TakesGenericOptions(command.name)) {
+    TUSK_ASSIGN(GenericOptions after, TakeGenericOptions(options.rest, options.config_file.c_str()));
+    const auto prepend = [](auto& to, const auto& from) { to.insert(to.begin(), from.begin(), from.end()); };
+    prepend(after.settings, options.settings);
+    prepend(after.properties, options.properties);
+    prepend(after.hadoop_files, options.hadoop_files);
+    options = std::move(after);
+  }
+  // The programs of these two read --conf themselves.
+  if (command.name == "pig" || command.name == "distcp" || std::ranges::none_of(options.rest, IsConfFlag)) return options;
+  TUSK_ASSIGN(const auto file, TakeConfFlag(LinkedTreeOf(command), &options.rest));
+  if (file) options.config_file = *file;
+  return options;
+}
+
 }  // namespace
 
 int RunTusk(const std::vector<std::string>& arguments, const std::vector<std::string>& hadoop_files, const LinkedParts& parts) {
@@ -398,37 +423,23 @@ int RunTusk(const std::vector<std::string>& arguments, const std::vector<std::st
   const std::vector<Command> commands = Commands(arguments, parts);
   auto before = TakeGenericOptions(arguments, std::getenv("TUSK_CONF"));
   if (!before.ok()) return std::fprintf(stderr, "tusk: %s\n", before.status().message().c_str()), cli::kExitUsage;
-  if (before->rest.empty() || before->rest[0] == "--help" || before->rest[0] == "-h" || before->rest[0] == "-help" ||
-      before->rest[0] == "help") {
-    PrintHelp(commands);
-    return before->rest.empty() ? cli::kExitUsage : cli::kExitOk;
-  }
-  const std::string name = before->rest[0] == "--version" ? "version" : before->rest[0];
-  if (name == "complete") return ShowCompletions(commands, {before->rest.begin() + 1, before->rest.end()});
-  if (name == "manual") return WriteManual(commands, {before->rest.begin() + 1, before->rest.end()});
-  std::vector<std::string> names;
-  for (const Command& command : commands) {
-    names.push_back(command.name);
-    if (command.name != name) continue;
-    if (name == "sql" || name == "hive" || IsDatabaseTool(name))
-      return RunSqlClient(name, *before, {before->rest.begin() + 1, before->rest.end()});
-    if (name == "pig" || name == "mahout") return RunOwnProgram(name, *before, {before->rest.begin() + 1, before->rest.end()});
-    // Their own flags include -D.
-    if (name == "oozie" || name == "java") return before->rest.erase(before->rest.begin()), Run(command, *before, hadoop_files);
-    auto options = TakeGenericOptions({before->rest.begin() + 1, before->rest.end()},
-                                      before->config_file.empty() ? nullptr : before->config_file.c_str());
-    if (!options.ok()) return std::fprintf(stderr, "tusk: %s\n", options.status().message().c_str()), cli::kExitUsage;
-    const auto prepend = [](auto& to, const auto& from) { to.insert(to.begin(), from.begin(), from.end()); };
-    prepend(options->settings, before->settings);
-    prepend(options->properties, before->properties);
-    prepend(options->hadoop_files, before->hadoop_files);
-    return Run(command, *options, hadoop_files);
-  }
-  if (name.starts_with('-')) names = {"--conf", "--set", "--help", "--version"};
-  const auto nearest = Nearest(name, names);
-  std::fprintf(stderr, "tusk: unknown %s \"%s\"; %ssee tusk --help\n", name.starts_with('-') ? "flag" : "command", name.c_str(),
-               nearest ? ("did you mean \"" + *nearest + "\"? ").c_str() : "");
-  return cli::kExitUsage;
+  if (before->rest.empty()) return RunHelp(commands, {}, nullptr), cli::kExitUsage;
+  const bool describes = cli::AsksToDescribe(arguments);
+  const std::string name = describes ? arguments[1] : before->rest[0] == "--version" ? "version" : before->rest[0];
+  const Arguments rest(before->rest.begin() + 1, before->rest.end());
+  if (name == "help" || name == "--help" || name == "-h" || name == "-help")
+    return RunHelp(commands, rest, [&](const Arguments& words) { return RunTusk(words, hadoop_files, parts); });
+  if (name == "complete") return ShowCompletions(commands, rest);
+  if (name == "manual") return WriteManual(commands, rest);
+  const auto command = std::ranges::find(commands, name, &Command::name);
+  if (command == commands.end()) return RefuseUnknownCommand(commands, name);
+  if (describes) return cli::PrintTree(LinkedTreeOf(*command));
+  const auto options = WithOptionsOfCommand(*command, *before);
+  if (!options.ok()) return cli::Fail("tusk", options.status()), cli::kExitUsage;
+  if (name == "sql" || name == "hive" || name == "load" || IsDatabaseTool(name))
+    return RunSqlClient(name, *options, options->rest);
+  if (name == "pig" || name == "mahout") return RunOwnProgram(name, *options, options->rest);
+  return Run(*command, *options, hadoop_files);
 }
 
 }  // namespace tusk::cluster

@@ -8,6 +8,7 @@
 #include "common/base/json_writer.h"
 #include "common/base/units.h"
 #include "common/cli/command_line.h"
+#include "common/cli/duration_flag.h"
 
 namespace tusk::cluster {
 
@@ -20,7 +21,7 @@ int RunDoctor(const std::vector<std::string>& arguments, const config::Config& c
       "Advice alone is 0.",
       "tusk doctor");
   app.add_flag("--json", wants_json, "For programs");
-  app.add_option("--patience", patience_ms, "Milliseconds to wait for a daemon's reply")
+  cli::AddDuration(app, "--patience", patience_ms, cli::kInMilliseconds, "How long to wait for a daemon's reply")
       ->capture_default_str()
       ->check(CLI::Range(10, 60'000));
   app.footer("Examples:\n  tusk doctor\n  tusk doctor --json | jq '.findings[] | select(.weight == \"critical\")'");

@@ -10,6 +10,7 @@
 #include "common/base/json_writer.h"
 #include "common/base/units.h"
 #include "common/cli/command_line.h"
+#include "common/cli/duration_flag.h"
 
 namespace tusk::cluster {
 namespace {
@@ -79,7 +80,7 @@ int RunHealth(const std::vector<std::string>& arguments, const config::Config& c
       "and how full each is.\n\nExit code: 0 all work, 4 one does not, 3 none does.",
       "tusk health");
   app.add_flag("--json", wants_json, "An object for each service");
-  app.add_option("--patience", patience_ms, "Milliseconds to wait for a service's reply")
+  cli::AddDuration(app, "--patience", patience_ms, cli::kInMilliseconds, "How long to wait for a service's reply")
       ->capture_default_str()
       ->check(CLI::Range(10, 60'000));
   app.footer("Examples:\n  tusk health\n  tusk health --json | jq .sql.select_1_ms");

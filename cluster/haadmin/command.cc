@@ -8,6 +8,7 @@
 #include "cluster/haadmin/group_report.h"
 #include "common/base/try.h"
 #include "common/cli/command_line.h"
+#include "common/cli/duration_flag.h"
 #include "common/rpc/leader_client.h"
 #include "coordination/master/master_admin.h"
 #include "dfs/protocol/settings.h"
@@ -117,7 +118,7 @@ class HaAdmin {
     if (report.Active() == nullptr) {
       return Unavailable("no " + service_.noun + " is active; `" + service_.command + " status` shows what each is waiting for");
     }
-    std::printf("%s", report.MembersText().c_str());
+    std::printf("%s", (flags_.json ? report.MembersJson() : report.MembersText()).c_str());
     return 0;
   }
 
@@ -246,7 +247,8 @@ void AddHaVerbs(CLI::App& app, HaFlags& flags, HaVerb* chosen) {
   };
   CLI::App* const status = verb(app, "status", "Who is active, since when and why, and what is wrong; exit code 4 if anything is",
                                 &HaAdmin::ShowStatus);
-  status->add_option("--wait", flags.wait_s, "Seconds to wait until nothing is wrong")->check(CLI::Range(0, 86'400));
+  cli::AddDuration(*status, "--wait", flags.wait_s, cli::kInSeconds, "How long to wait until nothing is wrong")
+      ->check(CLI::Range(0, 86'400));
   status->add_flag("--json", flags.json, "For programs");
   of_master(verb(app, "getServiceState", "Prints active, standby or initializing", &HaAdmin::GetServiceState));
   verb(app, "getAllServiceState", "Prints the state of each master", &HaAdmin::GetAllServiceState);
@@ -261,7 +263,8 @@ void AddHaVerbs(CLI::App& app, HaFlags& flags, HaVerb* chosen) {
       verb(app, "transitionToStandby", "Lets another take over if this master is active", &HaAdmin::TransitionToStandby)));
   CLI::App* const member = app.add_subcommand("member", "The masters of the group: list, add, remove")->fallthrough();
   member->require_subcommand(1);
-  verb(*member, "list", "Lists the members, and how many log entries each is behind", &HaAdmin::ListMembers);
+  verb(*member, "list", "Lists the members, and how many log entries each is behind", &HaAdmin::ListMembers)
+      ->add_flag("--json", flags.json, "For programs");
   for (CLI::App* const change :
        {verb(*member, "add", "Adds a running master whose directory was empty", &HaAdmin::AddMember),
         verb(*member, "remove", "Removes a master, which may also be named by its id", &HaAdmin::RemoveMember)}) {

@@ -59,6 +59,10 @@ std::string ProblemOfMaster(const MasterService& service, const MasterAnswer& an
   return {};
 }
 
+const char* RoleInGroup(const coordination::MasterMember& member) {
+  return member.leads ? "leader" : member.votes ? "voter" : "learner";
+}
+
 }  // namespace
 
 const MasterStatus* GroupReport::Active() const {
@@ -131,11 +135,24 @@ std::string GroupReport::MembersText() const {
   for (const coordination::MasterMember& member : Active()->members) {
     std::ostringstream id;
     id << std::hex << member.id << (member.answers || member.leads ? "" : "  does not answer");
-    const char* const role = member.leads ? "leader" : member.votes ? "voter" : "learner";
-    rows.push_back({service.NameOf(member.address), member.address, role, std::to_string(member.lag_entries), id.str()});
+    rows.push_back(
+        {service.NameOf(member.address), member.address, RoleInGroup(member), std::to_string(member.lag_entries), id.str()});
   }
   std::sort(rows.begin() + 1, rows.end());
   return AlignedColumns(rows);
+}
+
+std::string GroupReport::MembersJson() const {
+  std::string text;
+  JsonWriter json(&text);
+  json.Array([&] {
+    for (const coordination::MasterMember& member : Active()->members) {
+      json.Object("name", service.NameOf(member.address), "address", member.address, "role", RoleInGroup(member), "lag_entries",
+                  member.lag_entries, "id", (std::ostringstream() << std::hex << member.id).str(), "answers",
+                  member.answers || member.leads);
+    }
+  });
+  return text + "\n";
 }
 
 }  // namespace tusk::cluster

@@ -33,6 +33,7 @@ struct GroupReport {
   std::string Json() const;
   // Lists the members as the active master knows them, which there must be.
   std::string MembersText() const;
+  std::string MembersJson() const;
 };
 
 }  // namespace tusk::cluster

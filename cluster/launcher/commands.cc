@@ -26,6 +26,7 @@
 #include "common/base/try.h"
 #include "common/base/units.h"
 #include "common/cli/command_line.h"
+#include "common/cli/duration_flag.h"
 #include "common/net/socket.h"
 #include "common/net/token.h"
 #include "common/process/exit_status.h"
@@ -371,7 +372,8 @@ int RunCluster(const std::vector<std::string>& arguments, const std::string& con
   start->add_option("--folders", flags.folders, "Data folders of each DataNode")->capture_default_str();
   start->add_option("--subnet", flags.subnet, "First three numbers of the loopback addresses")->capture_default_str();
   start->add_option("--set", flags.settings, "A setting for the cluster's tusk.toml: section.key=value");
-  start->add_option("--ready-timeout", flags.ready_timeout_s, "Seconds to wait for readiness")->capture_default_str();
+  cli::AddDuration(*start, "--ready-timeout", flags.ready_timeout_s, cli::kInSeconds, "How long to wait for readiness")
+      ->capture_default_str();
   start->add_flag("--monitoring", flags.monitoring, "Also Prometheus and Alertmanager, with Tusk's rules (Debian's packages)");
   start->add_option("--alerts-to", flags.alerts_to, "With --monitoring: a URL to which alerts are posted");
   start->add_flag("--ingest", flags.ingest, "Also `tusk ingest`, which takes rows for tables at SUBNET.254:9060");

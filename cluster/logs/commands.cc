@@ -138,7 +138,7 @@ int RunLogs(const std::vector<std::string>& arguments, const config::Config& con
   CLI::App app("What all daemons of this cluster log, in order of time", kLogs);
   app.add_option("daemons", flags.daemons, "Only these: node3, namenode, node3/datanode");
   app.add_flag("-f,--follow", flags.follow, "Go on with what is logged from now on");
-  app.add_option("--since", flags.since, "How far back")->capture_default_str();
+  app.add_option("--since", flags.since, "How far back")->type_name("DURATION")->capture_default_str();
   app.add_option("--level", flags.level, "And above")
       ->capture_default_str()
       ->check(CLI::IsMember({"debug", "info", "warning", "error", "fatal"}));

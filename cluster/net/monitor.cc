@@ -10,6 +10,7 @@
 #include "common/base/json_writer.h"
 #include "common/base/time_text.h"
 #include "common/cli/command_line.h"
+#include "common/cli/duration_flag.h"
 
 namespace tusk::cluster {
 namespace {
@@ -73,10 +74,14 @@ int Monitor(const config::Config& config, const MonitorFlags& flags) {
 void AddNetMonitor(CLI::App& net, NetCommand* command) {
   const auto flags = std::make_shared<MonitorFlags>();
   CLI::App* const monitor = net.add_subcommand("monitor", "Connections of all machines, a line for each every few seconds");
-  monitor->add_option("--seconds", flags->seconds, "For how long")->capture_default_str()->check(CLI::Range(0, 86'400));
-  monitor->add_option("--every", flags->every, "Seconds between two lines")->capture_default_str()->check(CLI::Range(1, 3'600));
+  cli::AddDuration(*monitor, "--for,--seconds", flags->seconds, cli::kInSeconds, "For how long")
+      ->capture_default_str()
+      ->check(CLI::Range(0, 86'400));
+  cli::AddDuration(*monitor, "--every", flags->every, cli::kInSeconds, "The time between two lines")
+      ->capture_default_str()
+      ->check(CLI::Range(1, 3'600));
   monitor->add_flag("--json", flags->json, "An object a line");
-  monitor->footer("Example: tusk net monitor --seconds 600 --every 5");
+  monitor->footer("Example: tusk net monitor --for 10m --every 5s");
   monitor->callback([command, flags] { command->run = [command, flags] { return Monitor(command->config, *flags); }; });
 }
 

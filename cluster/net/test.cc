@@ -9,6 +9,7 @@
 #include "cluster/net/reach.h"
 #include "common/base/json_writer.h"
 #include "common/cli/command_line.h"
+#include "common/cli/duration_flag.h"
 
 namespace tusk::cluster {
 namespace {
@@ -98,7 +99,8 @@ void AddNetTest(CLI::App& net, NetCommand* command) {
   test->add_option("-n,--connections", flags->connections, "How many, a hundred at a time")
       ->capture_default_str()
       ->check(CLI::Range(0, 1'000));
-  test->add_option("--pause", flags->pause_ms, "Milliseconds between the first five, which are made one by one")
+  cli::AddDuration(*test, "--pause", flags->pause_ms, cli::kInMilliseconds,
+                   "The time between the first five, which are made one by one")
       ->capture_default_str()
       ->check(CLI::Range(0, 60'000));
   test->add_flag("--json", flags->json, "For programs");

@@ -9,6 +9,7 @@
 
 #include "common/base/nearest.h"
 #include "common/cli/command_tree.h"
+#include "common/cli/duration_flag.h"
 #include "common/cli/help_formatter.h"
 #include "common/text/ascii.h"
 
@@ -126,10 +127,20 @@ std::string NormalizeInteger(std::string& text) {
 void ReadIntegersAsDecimal(CLI::App& app) {
   for (CLI::Option* option : app.get_options()) {
     const std::string type = option->get_type_name();
-    if (type.starts_with("INT")) option->transform(CLI::Validator(NormalizeInteger<int64_t>, ""));
+    if (type.starts_with("INT") || type.starts_with(kDurationType))
+      option->transform(CLI::Validator(NormalizeInteger<int64_t>, ""));
     if (type.starts_with("UINT")) option->transform(CLI::Validator(NormalizeInteger<uint64_t>, ""));
   }
   for (CLI::App* command : app.get_subcommands([](const CLI::App*) { return true; })) ReadIntegersAsDecimal(*command);
+}
+
+void AcceptLsAndList(CLI::App& app) {
+  const std::vector<std::string> names = CommandNames(app);
+  for (CLI::App* command : app.get_subcommands([](const CLI::App*) { return true; })) {
+    const std::string other = command->get_name() == "ls" ? "list" : command->get_name() == "list" ? "ls" : "";
+    if (!other.empty() && std::ranges::count(names, other) == 0) command->alias(other);
+    AcceptLsAndList(*command);
+  }
 }
 
 }  // namespace
@@ -148,6 +159,7 @@ std::optional<int> Parse(CLI::App& app, std::vector<std::string> arguments) {
   if (IsAskedForTree()) return ShowTree(TreeOf(app)), kExitOk;
   UseHouseFormat(app, std::make_shared<HelpFormatter>());
   ReadIntegersAsDecimal(app);
+  AcceptLsAndList(app);
   std::reverse(arguments.begin(), arguments.end());  // CLI11 takes them from the back
   try {
     app.parse(std::move(arguments));

@@ -47,6 +47,7 @@ CommandTree TreeOf(const CLI::App& app) {
   // The library hands a footer down to all commands below; examples belong to the command that they were written for.
   if (app.get_parent() == nullptr || app.get_parent()->get_footer() != app.get_footer()) tree.examples = app.get_footer();
   for (const CLI::Option* option : app.get_options()) {
+    if (option->get_group().empty() && option->get_description().empty()) continue;
     const std::vector<std::string> choices = ChoicesOf(option->get_type_name());
     if (option->get_positional()) {
       const std::string type = ValueName(*option);
@@ -56,7 +57,7 @@ CommandTree TreeOf(const CLI::App& app) {
                             .required = option->get_required(),
                             .several = TakesSeveral(*option),
                             .choices = choices});
-      continue;
+      if (!option->nonpositional()) continue;
     }
     CommandFlag flag{.value = ValueName(*option), .help = option->get_description(), .choices = choices};
     for (const std::string& name : option->get_lnames()) flag.names.push_back("--" + name);
@@ -64,7 +65,15 @@ CommandTree TreeOf(const CLI::App& app) {
     tree.flags.push_back(std::move(flag));
   }
   for (const CLI::App* command : app.get_subcommands([](const CLI::App*) { return true; })) {
-    if (!command->get_name().empty()) tree.commands.push_back(TreeOf(*command));
+    CommandTree below = TreeOf(*command);
+    if (!below.name.empty()) {
+      tree.commands.push_back(std::move(below));
+      continue;
+    }
+    // The library keeps a group of options as a command without a name, which has a --help of its own.
+    std::erase_if(below.flags, [](const CommandFlag& flag) { return flag.names.front() == "--help"; });
+    Append(tree.flags, std::move(below.flags));
+    Append(tree.words, std::move(below.words));
   }
   return tree;
 }

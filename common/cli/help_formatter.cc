@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <string_view>
 
+#include "common/cli/duration_flag.h"
+
 namespace tusk::cli {
 namespace {
 
@@ -75,7 +77,7 @@ std::string HelpFormatter::make_option_opts(const CLI::Option* option) const {
   if (option->get_type_size() == 0) return {};
   std::string text;
   const std::string type = option->get_type_name();
-  if (!type.empty()) text += " " + type;
+  if (!type.empty()) text += " " + (type.starts_with(kDurationType) ? kDurationType : type);
   if (!option->get_default_str().empty()) text += "=" + option->get_default_str();
   if (option->get_expected_max() == CLI::detail::expected_max_vector_size) text += "...";
   return text;

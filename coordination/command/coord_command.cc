@@ -5,7 +5,9 @@
 #include <cerrno>
 #include <cstdio>
 #include <functional>
+#include <iostream>
 
+#include "common/base/json_writer.h"
 #include "common/base/time_text.h"
 #include "common/base/try.h"
 #include "common/cli/command_line.h"
@@ -30,7 +32,7 @@ struct CoordFlags {
   std::string servers, auth, path, data, file, fence;
   int version = -1;
   int64_t since = INT64_MIN;  // not asked for
-  bool recursive = false, sequential = false, container = false;
+  bool recursive = false, sequential = false, container = false, json = false;
 };
 
 void PrintStat(const Stat& stat) {
@@ -112,9 +114,16 @@ int RunCoord(const std::vector<std::string>& arguments, const config::Config& co
   };
   add("ls", "The names of a node's children", [&](Client& client) -> Result<int> {
     TUSK_ASSIGN(const auto names, client.Children(flags.path));
-    for (const std::string& name : names) std::printf("%s\n", name.c_str());
+    JsonLines json(flags.json ? &std::cout : nullptr);
+    for (const std::string& name : names) {
+      if (json) {
+        json.Next().Object("name", name);
+      } else {
+        std::printf("%s\n", name.c_str());
+      }
+    }
     return 0;
-  });
+  })->add_flag("--json", flags.json, "For programs");
   add("get", "A node's data, as it is", [&](Client& client) -> Result<int> {
     TUSK_ASSIGN(const Znode node, GetNode(client, flags));
     cli::PrintContentUnescaped();

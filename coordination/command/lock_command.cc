@@ -10,6 +10,7 @@
 
 #include "common/base/time_text.h"
 #include "common/base/try.h"
+#include "common/cli/duration_flag.h"
 #include "coordination/client/lock.h"
 #include "coordination/client/native_client.h"
 #include "coordination/command/guarded_command.h"
@@ -221,9 +222,8 @@ void AddLockCommands(CLI::App& app, const std::string& auth, const std::function
   const auto add_queue = [&](const char* name, const char* help, auto action) {
     CLI::App* const command = add(name, help, action);
     command->add_option("--name", flags->who, "Of this holder, for others; default: host and process");
-    command
-        ->add_option("--delay", flags->delay_seconds,
-                     "Lock delay: seconds for which nobody gets the lock after the session expires")
+    cli::AddDuration(*command, "--delay", flags->delay_seconds, cli::kInSeconds,
+                     "Lock delay: for how long nobody gets the lock after the session expires")
         ->check(CLI::Range(0.0, kMaxLockDelayMillis / 1000.0));
     return command->add_option("COMMAND", flags->command, "And its arguments; it finds the lock's fence in $TUSK_FENCE");
   };

@@ -1,10 +1,13 @@
 #include "coordination/command/member_command.h"
 
 #include <cstdio>
+#include <iostream>
 #include <memory>
+#include <sstream>
 #include <thread>
 #include <utility>
 
+#include "common/base/json_writer.h"
 #include "common/base/try.h"
 #include "common/rpc/client.h"
 #include "common/text/delimited.h"
@@ -42,11 +45,18 @@ Result<MembersReply> AskMembers(Client& client, const std::string& secret, const
   return last;
 }
 
-Result<int> List(Client& client) {
+Result<int> List(Client& client, bool wants_json) {
   TUSK_ASSIGN(const MembersReply reply, AskMembers(client, {}, {}, {}));
-  std::printf("%-7s %-22s %-22s %-9s %s\n", "number", "address", "clients", "role", "id");
+  JsonLines json(wants_json ? &std::cout : nullptr);
+  if (!json) std::printf("%-7s %-22s %-22s %-9s %s\n", "number", "address", "clients", "role", "id");
   for (const auto member : reply->getMembers()) {
     const char* const role = member.getLeads() ? "leader" : member.getVotes() ? "voter" : "learner";
+    if (json) {
+      json.Next().Object("number", member.getNumber(), "address", member.getAddress().cStr(), "client_address",
+                         member.getClientAddress().cStr(), "role", role, "id",
+                         (std::ostringstream() << std::hex << member.getId()).str(), "answers", member.getAnswers());
+      continue;
+    }
     std::printf("%-7llu %-22s %-22s %-9s %llx%s\n", static_cast<unsigned long long>(member.getNumber()),
                 member.getAddress().cStr(), member.getClientAddress().cStr(), role,
                 static_cast<unsigned long long>(member.getId()), member.getAnswers() ? "" : "  does not answer");
@@ -74,7 +84,7 @@ Result<int> Add(Client& client, const std::string& secret, const std::string& ad
       std::fflush(stdout);
     }
   }
-  return List(client);
+  return List(client, false);
 }
 
 Result<int> Remove(Client& client, const std::string& secret, const std::string& name) {
@@ -103,7 +113,10 @@ Result<std::vector<net::Endpoint>> FindCoordinators(Client& client) {
 void AddMemberCommands(CLI::App& app, const std::string& secret, const std::function<void(CoordAction)>& choose) {
   CLI::App* const members = app.add_subcommand("member", "The coordinators of the group: list, add, remove");
   members->require_subcommand(1);
-  members->add_subcommand("list", "Lists the members, and whether each responds")->callback([choose] { choose(List); });
+  CLI::App* const list = members->add_subcommand("list", "Lists the members, and whether each responds");
+  const auto wants_json = std::make_shared<bool>();
+  list->add_flag("--json", *wants_json, "For programs");
+  list->callback([choose, wants_json] { choose([wants_json](Client& client) { return List(client, *wants_json); }); });
   const auto name = std::make_shared<std::string>();
   CLI::App* const add =
       members->add_subcommand("add", "Adds a running coordinator, whose coordination.members names a member of the group");

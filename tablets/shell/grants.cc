@@ -79,15 +79,15 @@ Status Revoke(const std::string& user, iam::Policy* policy) {
   return NotFound("nothing is granted to " + user + " on this table; `tusk tablets user_permission` lists what is");
 }
 
-std::string DescribePolicy(const iam::Policy& policy) {
-  std::string lines;
+std::vector<UserPermission> ListPermissions(const iam::Policy& policy) {
+  std::vector<UserPermission> permissions;
   for (const iam::Binding& binding : policy.bindings()) {
     for (const std::string& member : binding.members()) {
-      lines += (member == kAllUsersMember ? kAllUsersWord : member.substr(member.find(':') + 1)) + '\t';
-      lines += WordOfRole(binding.role()) + '\n';
+      permissions.push_back(
+          {member == kAllUsersMember ? kAllUsersWord : member.substr(member.find(':') + 1), WordOfRole(binding.role())});
     }
   }
-  return lines;
+  return permissions;
 }
 
 }  // namespace tusk::tablets

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "tablets/model/permissions.h"
 
@@ -13,7 +14,10 @@ namespace tusk::tablets {
 Status Grant(const std::string& user, const std::string& permission, iam::Policy* policy);
 // kNotFound: the policy does not name the user.
 Status Revoke(const std::string& user, iam::Policy* policy);
-// Returns a line for each user and permission.
-std::string DescribePolicy(const iam::Policy& policy);
+
+struct UserPermission {
+  std::string user, permission;
+};
+std::vector<UserPermission> ListPermissions(const iam::Policy& policy);
 
 }  // namespace tusk::tablets

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "common/base/byte_codec.h"
+#include "common/base/json_writer.h"
 #include "common/base/try.h"
 #include "common/cli/exit_code.h"
 #include "tablets/client/client.h"
@@ -82,9 +83,15 @@ ScanOptions ToScanOptions(const ShellFlags& flags) {
 }
 
 // Prints one line for each cell: row, column, timestamp and value, with tabs between.
-void PrintRow(const Row& row) {
+void PrintRow(const Row& row, bool wants_json) {
   const std::string key = EscapeBytes(row.key);
   for (const RowCell& cell : row.cells) {
+    if (wants_json) {
+      std::cout << JsonObject("row", key, "family", EscapeBytes(cell.family), "qualifier", EscapeBytes(cell.qualifier),
+                              "timestamp_us", cell.timestamp_us, "value", EscapeBytes(cell.value))
+                << '\n';
+      continue;
+    }
     std::cout << key << '\t' << EscapeBytes(cell.family) << ':' << EscapeBytes(cell.qualifier) << '\t' << cell.timestamp_us
               << '\t' << EscapeBytes(cell.value) << '\n';
   }
@@ -118,7 +125,14 @@ class TabletShell {
  private:
   Status List() {
     TUSK_ASSIGN(const std::vector<std::string> tables, client_.ListTables());
-    for (const std::string& table : tables) std::cout << table << '\n';
+    JsonLines json(flags_.json ? &std::cout : nullptr);
+    for (const std::string& table : tables) {
+      if (json) {
+        json.Next().Object("name", table);
+      } else {
+        std::cout << table << '\n';
+      }
+    }
     return OkStatus();
   }
 
@@ -193,7 +207,14 @@ class TabletShell {
     TUSK_ASSIGN(const admin::Table schema, client_.GetTable(flags_.table));
     std::map<std::string, std::string> rules;
     for (const auto& [name, family] : schema.column_families()) rules[name] = DescribeRule(family.gc_rule());
-    for (const auto& [name, rule] : rules) std::cout << name << "\texpires: " << rule << '\n';
+    JsonLines json(flags_.json ? &std::cout : nullptr);
+    for (const auto& [name, rule] : rules) {
+      if (json) {
+        json.Next().Object("family", name, "expires", rule);
+      } else {
+        std::cout << name << "\texpires: " << rule << '\n';
+      }
+    }
     return OkStatus();
   }
 
@@ -210,7 +231,14 @@ class TabletShell {
 
   Status PrintPolicy() {
     TUSK_ASSIGN(const iam::Policy policy, client_.GetIamPolicy(flags_.table));
-    std::cout << DescribePolicy(policy);
+    JsonLines json(flags_.json ? &std::cout : nullptr);
+    for (const auto& [user, permission] : ListPermissions(policy)) {
+      if (json) {
+        json.Next().Object("user", user, "permission", permission);
+      } else {
+        std::cout << user << '\t' << permission << '\n';
+      }
+    }
     return OkStatus();
   }
 
@@ -240,7 +268,7 @@ class TabletShell {
 
   Status Get() {
     TUSK_ASSIGN(const std::optional<Row> row, client_.Get(flags_.table, flags_.row, ToScanOptions(flags_).filter));
-    if (row) PrintRow(*row);
+    if (row) PrintRow(*row, flags_.json);
     return OkStatus();
   }
 
@@ -250,7 +278,7 @@ class TabletShell {
     for (Row row;; ++rows) {
       TUSK_ASSIGN(const bool has_row, scanner->Next(&row));
       if (!has_row) break;
-      if (flags_.verb != "count") PrintRow(row);
+      if (flags_.verb != "count") PrintRow(row, flags_.json);
     }
     if (flags_.verb == "count") std::cout << rows << '\n';
     return OkStatus();

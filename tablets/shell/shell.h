@@ -23,7 +23,7 @@ struct ShellFlags {
   std::string start, stop, prefix;
   int32_t versions = 1;
   int64_t ttl_seconds = 0, limit = 0, amount = 1, timestamp_us = -1;
-  bool reversed = false, deletes_families = false;
+  bool reversed = false, deletes_families = false, json = false;
   // Whether `alter` was given these.
   bool has_versions = false, has_ttl = false;
 };

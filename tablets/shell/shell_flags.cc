@@ -2,6 +2,7 @@
 #include <string>
 
 #include "common/cli/command_line.h"
+#include "common/cli/duration_flag.h"
 #include "tablets/model/escaped_bytes.h"
 #include "tablets/shell/shell.h"
 
@@ -35,12 +36,14 @@ void AddShellVerbs(CLI::App& app, ShellFlags* flags) {
   CLI::App& create = verb("create", "Creates a table", "users profile visits --versions 3");
   create.add_option("FAMILY", flags->columns, "Its column families")->required();
   add_versions(create, "How many versions of each column are kept; default: 1");
-  create.add_option("--ttl", flags->ttl_seconds, "Seconds after which a cell expires")->check(CLI::Range(int64_t{1}, INT64_MAX));
+  cli::AddDuration(create, "--ttl", flags->ttl_seconds, cli::kInSeconds, "The age at which a cell expires")
+      ->check(CLI::Range(int64_t{1}, INT64_MAX));
   create.add_option("--split", flags->splits, "A row at which a tablet begins; may be repeated")->allow_extra_args(false);
-  CLI::App& alter = verb("alter", "Adds, changes or deletes column families", "users visits --ttl 86400");
+  CLI::App& alter = verb("alter", "Adds, changes or deletes column families", "users visits --ttl 1d");
   alter.add_option("FAMILY", flags->columns, "A family that is added if it is missing")->required();
   add_versions(alter, "How many versions of each column are kept; default: as before, or 1");
-  alter.add_option("--ttl", flags->ttl_seconds, "Seconds after which a cell expires, or 0 for never; default: as before")
+  cli::AddDuration(alter, "--ttl", flags->ttl_seconds, cli::kInSeconds,
+                   "The age at which a cell expires, or 0 for never; default: as before")
       ->check(CLI::Range(int64_t{0}, INT64_MAX));
   alter.add_flag("--delete", flags->deletes_families, "Deletes the families with their cells for good")
       ->excludes("--versions")
@@ -98,6 +101,9 @@ void AddShellVerbs(CLI::App& app, ShellFlags* flags) {
     ranged->add_option("--stop", flags->stop, "The first key that is too large");
     ranged->add_option("--prefix", flags->prefix, "Only keys that begin with this");
   }
+  for (const char* const name : {"list", "describe", "user_permission"})
+    app.get_subcommand(name)->add_flag("--json", flags->json, "For programs");
+  for (CLI::App* const reading : {&get, &scan}) reading->add_flag("--json", flags->json, "A line of JSON for each cell");
 }
 
 }  // namespace

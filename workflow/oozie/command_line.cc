@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/base/try.h"
+#include "common/text/delimited.h"
 #include "workflow/oozie/properties.h"
 #include "workflow/oozie/times.h"
 #include "workflow/oozie/value.h"
@@ -55,6 +56,22 @@ usage: oozie job -run|-submit|-dryrun [-config FILE] [-D NAME=VALUE]...
 
 The scheduler is that of scheduler.address. The URL of -oozie or OOZIE_URL is not used.
 )";
+
+cli::CommandTree DescribeOozie() {
+  cli::CommandTree job{"job", "Submits, shows or changes one job"}, jobs{"jobs", "Lists the jobs"};
+  cli::CommandTree validate{.name = "validate", .about = "Checks a definition", .words = {{.name = "FILE", .required = true}}};
+  for (const OozieVerb& verb : kOozieVerbs) {
+    cli::CommandTree& command = verb.name == jobs.name ? jobs : verb.name == validate.name ? validate : job;
+    const auto add = [&command](std::string_view name, const char* value) {
+      const std::vector<std::string> names{std::string("-").append(name)};
+      if (std::ranges::count(command.flags, names, &cli::CommandFlag::names) == 0) command.flags.push_back({names, value});
+    };
+    if (&command == &job) add(verb.name, verb.has_subject ? "ID" : "");
+    for (const std::string_view flag : text::SplitTerminated(verb.flags, ' '))
+      add(flag, flag == "D" ? "NAME=VALUE" : std::ranges::count(kFlagsWithValue, flag) > 0 ? "TEXT" : "");
+  }
+  return {.commands = {job, jobs, validate}};
+}
 
 Result<OozieCall> ParseOozieCall(const std::vector<std::string>& words) {
   if (words.empty() || (words[0] != "job" && words[0] != "jobs" && words[0] != "validate"))

@@ -8,11 +8,13 @@
 #include <vector>
 
 #include "common/base/result.h"
+#include "common/cli/command_tree.h"
 #include "workflow/model/run.h"
 
 namespace tusk::flow::oozie {
 
 extern const std::string_view kOozieUsage;
+cli::CommandTree DescribeOozie();
 
 struct OozieCall {
   // One of job's flags, such as "run" or "info", or else "jobs" or "validate".

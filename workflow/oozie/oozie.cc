@@ -359,7 +359,7 @@ Status ExecuteCall(const OozieCall& call, const config::Config& config) {
 }  // namespace oozie
 
 int RunOozie(const std::vector<std::string>& arguments, const config::Config& config) {
-  if (cli::IsAskedForTree()) return cli::kExitOk;
+  if (cli::IsAskedForTree()) return cli::ShowTree(oozie::DescribeOozie()), cli::kExitOk;
   const std::string first = arguments.empty() ? "" : arguments[0];
   if (first == "fs" || first == "prepare") {
     const auto files = oozie::ConnectToDfs(config);

@@ -92,6 +92,6 @@ Result<ExportOptions> ParseExportOptions(const std::vector<std::string>& words) 
   return options;
 }
 
-std::string ExportHelp() { return FlagHelp({kConnectionFlags, kExportFlags, kDelimiterFlags}); }
+cli::CommandTree DescribeExportTool() { return DescribeFlags({kConnectionFlags, kExportFlags, kDelimiterFlags}); }
 
 }  // namespace tusk::databases

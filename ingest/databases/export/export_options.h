@@ -4,6 +4,7 @@
 // Thread: pure functions.
 #pragma once
 
+#include "common/cli/command_tree.h"
 #include "ingest/databases/sqoop/delimiters.h"
 #include "ingest/databases/writing/table_writer.h"
 
@@ -19,6 +20,6 @@ struct ExportOptions {
 
 Result<Flags> ParseExportFlags(const std::vector<std::string>& words);
 Result<ExportOptions> ParseExportOptions(const std::vector<std::string>& words);
-std::string ExportHelp();
+cli::CommandTree DescribeExportTool();
 
 }  // namespace tusk::databases

@@ -57,7 +57,7 @@ Result<cli::ExitCode> RunListDatabases(const std::vector<std::string>& words, co
   return cli::kExitOk;
 }
 
-std::string EvalHelp() { return FlagHelp({kConnectionFlags, kEvalFlags}); }
-std::string ListHelp() { return FlagHelp({kConnectionFlags}); }
+cli::CommandTree DescribeEvalTool() { return DescribeFlags({kConnectionFlags, kEvalFlags}); }
+cli::CommandTree DescribeListTool() { return DescribeFlags({kConnectionFlags}); }
 
 }  // namespace tusk::databases

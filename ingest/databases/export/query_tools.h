@@ -3,6 +3,7 @@
 // Thread: main.
 #pragma once
 
+#include "common/cli/command_tree.h"
 #include "ingest/databases/sqoop/tool.h"
 
 namespace tusk::databases {
@@ -10,7 +11,7 @@ namespace tusk::databases {
 Result<cli::ExitCode> RunEval(const std::vector<std::string>& words, const config::Config& config);
 Result<cli::ExitCode> RunListTables(const std::vector<std::string>& words, const config::Config& config);
 Result<cli::ExitCode> RunListDatabases(const std::vector<std::string>& words, const config::Config& config);
-std::string EvalHelp();
-std::string ListHelp();
+cli::CommandTree DescribeEvalTool();
+cli::CommandTree DescribeListTool();
 
 }  // namespace tusk::databases

@@ -73,7 +73,7 @@ Result<JobCommand> ParseJobCommand(const std::vector<std::string>& words) {
   return command;
 }
 
-std::string JobHelp() { return FlagHelp({kJobFlags}); }
+cli::CommandTree DescribeJobTool() { return DescribeFlags({kJobFlags}); }
 
 Status CheckNoPassword(const std::vector<std::string>& words) {
   // Every word is looked at, because a flag that a later one replaces would be saved too.

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "common/base/result.h"
+#include "common/cli/command_tree.h"
 
 namespace tusk::databases {
 
@@ -23,7 +24,7 @@ struct JobCommand {
 };
 
 Result<JobCommand> ParseJobCommand(const std::vector<std::string>& words);
-std::string JobHelp();
+cli::CommandTree DescribeJobTool();
 
 // Fails if the words have a password, as a flag or in the address.
 Status CheckNoPassword(const std::vector<std::string>& words);

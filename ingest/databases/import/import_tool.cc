@@ -165,8 +165,8 @@ Result<cli::ExitCode> RunImportAllTables(const std::vector<std::string>& words, 
   return RunImportTool(words, config, true, none);
 }
 
-std::string ImportHelp() { return ImportFlagHelp(false); }
-std::string ImportAllTablesHelp() { return ImportFlagHelp(true); }
+cli::CommandTree DescribeImportTool() { return DescribeImportFlags(false); }
+cli::CommandTree DescribeImportAllTablesTool() { return DescribeImportFlags(true); }
 
 Status CheckImportWords(const std::vector<std::string>& words, bool is_all_tables) {
   TUSK_ASSIGN(const Flags flags, ParseImportFlags(words, is_all_tables));

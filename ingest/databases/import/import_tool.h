@@ -3,6 +3,7 @@
 // Thread: main.
 #pragma once
 
+#include "common/cli/command_tree.h"
 #include "ingest/databases/import/position.h"
 #include "ingest/databases/sqoop/tool.h"
 
@@ -13,8 +14,8 @@ Result<cli::ExitCode> RunImport(const std::vector<std::string>& words, const con
 Result<cli::ExitCode> RunImportOfJob(const std::vector<std::string>& words, const config::Config& config,
                                      std::optional<Position>& position);
 Result<cli::ExitCode> RunImportAllTables(const std::vector<std::string>& words, const config::Config& config);
-std::string ImportHelp();
-std::string ImportAllTablesHelp();
+cli::CommandTree DescribeImportTool();
+cli::CommandTree DescribeImportAllTablesTool();
 
 // Checks a command line without connecting.
 Status CheckImportWords(const std::vector<std::string>& words, bool is_all_tables = false);

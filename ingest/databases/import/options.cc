@@ -194,8 +194,8 @@ Result<Flags> ParseImportFlags(const std::vector<std::string>& words, bool is_al
   return ParseFlags(words, {kConnectionFlags, ScopeFlags(is_all_tables), kEveryImportFlags, kDirectoryFlags, kDelimiterFlags});
 }
 
-std::string ImportFlagHelp(bool is_all_tables) {
-  return FlagHelp({kConnectionFlags, ScopeFlags(is_all_tables), kEveryImportFlags, kDirectoryFlags, kDelimiterFlags});
+cli::CommandTree DescribeImportFlags(bool is_all_tables) {
+  return DescribeFlags({kConnectionFlags, ScopeFlags(is_all_tables), kEveryImportFlags, kDirectoryFlags, kDelimiterFlags});
 }
 
 Result<ImportOptions> MakeImportOptions(const Flags& flags, bool is_all_tables) {

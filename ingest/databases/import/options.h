@@ -6,6 +6,7 @@
 
 #include <optional>
 
+#include "common/cli/command_tree.h"
 #include "common/compress/format.h"
 #include "ingest/databases/sqoop/delimiters.h"
 
@@ -43,7 +44,7 @@ struct ImportOptions {
 };
 
 Result<Flags> ParseImportFlags(const std::vector<std::string>& words, bool is_all_tables);
-std::string ImportFlagHelp(bool is_all_tables);
+cli::CommandTree DescribeImportFlags(bool is_all_tables);
 Result<ImportOptions> MakeImportOptions(const Flags& flags, bool is_all_tables);
 
 }  // namespace tusk::databases

@@ -43,21 +43,16 @@ Result<cli::ExitCode> RunProfile(const std::vector<std::string>& words, const co
   return profile.has_violations() ? cli::kExitFindings : cli::kExitOk;
 }
 
-std::string ProfileHelp() {
+cli::CommandTree DescribeProfileTool() {
   ProfileRequest request;
   bool wants_json = false;
   CLI::App app("", "tusk profile");
   DeclareProfileFlags(app, request, wants_json);
-  std::string help;
-  for (const CLI::Option* option : app.get_options()) {
-    if (option == app.get_help_ptr()) continue;
-    std::string left = "  " + option->get_name() + (option->nonpositional() ? " " + option->get_type_name() : "");
-    left.resize(22, ' ');
-    help += left + option->get_description() + "\n";
-  }
-  return help +
-         "\nEach check can be given several times. The exit code is 4 if one fails.\n\n"
-         "Example:\n  tusk profile orders --key id --not-null customer --rule 'amount >= 0'\n";
+  app.set_help_flag();
+  app.footer(
+      "Each check can be given several times. The exit code is 4 if one fails.\n\n"
+      "Example:\n  tusk profile orders --key id --not-null customer --rule 'amount >= 0'\n");
+  return cli::TreeOf(app);
 }
 
 }  // namespace tusk::databases

@@ -3,11 +3,12 @@
 // Thread: main.
 #pragma once
 
+#include "common/cli/command_tree.h"
 #include "ingest/databases/sqoop/tool.h"
 
 namespace tusk::databases {
 
 Result<cli::ExitCode> RunProfile(const std::vector<std::string>& words, const config::Config& config);
-std::string ProfileHelp();
+cli::CommandTree DescribeProfileTool();
 
 }  // namespace tusk::databases

@@ -91,17 +91,15 @@ Result<Flags> ParseFlags(const std::vector<std::string>& words, FlagGroups group
   return flags;
 }
 
-std::string FlagHelp(FlagGroups groups) {
-  constexpr size_t kLeftWidth = 34;
-  std::string help;
+cli::CommandTree DescribeFlags(FlagGroups groups) {
+  cli::CommandTree tree;
   for (const auto& group : groups) {
     for (const Flag& flag : group) {
-      std::string left = (flag.name.size() == 1 ? "  -" : "  --") + std::string(flag.name) + " " + std::string(flag.value) + " ";
-      left.resize(std::max(left.size(), kLeftWidth), ' ');
-      help += left + std::string(flag.help) + "\n";
+      const std::string name = std::string(flag.name.size() == 1 ? "-" : "--").append(flag.name);
+      tree.flags.push_back({.names = {name}, .value = std::string(flag.value), .help = std::string(flag.help)});
     }
   }
-  return help;
+  return tree;
 }
 
 Result<std::vector<std::string>> ParseOptionsFile(std::string_view text) {

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "common/base/result.h"
+#include "common/cli/command_tree.h"
 
 namespace tusk::databases {
 
@@ -42,7 +43,7 @@ struct Flags {
 
 // Takes one dash or two, --name=value, the short forms -m, -e and -z, and a lone --. Of two equal flags, the later one counts.
 Result<Flags> ParseFlags(const std::vector<std::string>& words, FlagGroups groups);
-std::string FlagHelp(FlagGroups groups);
+cli::CommandTree DescribeFlags(FlagGroups groups);
 
 // Returns the words of a file for --options-file: one on each line, with # for comments, quotes, and \ to continue a line.
 Result<std::vector<std::string>> ParseOptionsFile(std::string_view text);

@@ -1,4 +1,5 @@
 // tusk_sqoop: the program behind `tusk sqoop`. It is separate because `tusk` does not link the client libraries of databases.
+#include <algorithm>
 #include <csignal>
 #include <cstdlib>
 #include <cstring>
@@ -6,6 +7,7 @@
 #include <iostream>
 
 #include "common/base/try.h"
+#include "common/cli/tree_json.h"
 #include "common/config/usual_file.h"
 #include "common/security/use_security.h"
 #include "dfs/protocol/settings.h"
@@ -22,15 +24,16 @@ namespace tusk::databases {
 namespace {
 
 constexpr Tool kTools[] = {
-    {"import", "Copies a table or a query into a table or a directory, all or nothing", RunImport, ImportHelp},
-    {"import-all-tables", "Copies all tables of a database from one snapshot", RunImportAllTables, ImportAllTablesHelp},
-    {"verify", "Proves that tables equal their source database, and names the rows that differ", RunVerify, VerifyHelp, true},
-    {"export", "Copies a table or a directory into a table of a database, all or nothing", RunExport, ExportHelp},
-    {"job", "Saves an import or an export under a name, and runs it", RunJob, JobHelp},
-    {"eval", "Runs one statement in a database", RunEval, EvalHelp},
-    {"list-tables", "Prints the tables of a database", RunListTables, ListHelp},
-    {"list-databases", "Prints the databases of a server", RunListDatabases, ListHelp},
-    {"profile", "Measures the columns of a table or query, and checks its keys and rules", RunProfile, ProfileHelp, true},
+    {"import", "Copies a table or a query into a table or a directory, all or nothing", RunImport, DescribeImportTool},
+    {"import-all-tables", "Copies all tables of a database from one snapshot", RunImportAllTables, DescribeImportAllTablesTool},
+    {"verify", "Proves that tables equal their source database, and names the rows that differ", RunVerify, DescribeVerifyTool,
+     true},
+    {"export", "Copies a table or a directory into a table of a database, all or nothing", RunExport, DescribeExportTool},
+    {"job", "Saves an import or an export under a name, and runs it", RunJob, DescribeJobTool},
+    {"eval", "Runs one statement in a database", RunEval, DescribeEvalTool},
+    {"list-tables", "Prints the tables of a database", RunListTables, DescribeListTool},
+    {"list-databases", "Prints the databases of a server", RunListDatabases, DescribeListTool},
+    {"profile", "Measures the columns of a table or query, and checks its keys and rules", RunProfile, DescribeProfileTool, true},
 };
 
 std::string ToolCommand(const Tool& tool) { return (tool.is_own_command ? "tusk " : "tusk sqoop ") + std::string(tool.name); }
@@ -44,6 +47,31 @@ void PrintTools() {
   }
   std::cout << "\n`tusk sqoop TOOL --help` lists a tool's flags.\n\nExample:\n"
                "  tusk sqoop import --connect jdbc:postgresql://db/shop --username ann -P --table orders --hive-import\n";
+}
+
+void PrintToolHelp(const Tool& tool) {
+  const auto print = [](std::string left, const std::string& help) {
+    left.resize(std::max<size_t>(left.size(), 31), ' ');
+    std::cout << "  " << left << ' ' << help << '\n';
+  };
+  const cli::CommandTree tree = tool.describe();
+  std::cout << tool.summary << ".\n\nusage: " << ToolCommand(tool) << " FLAG...\n\n";
+  for (const cli::CommandWord& word : tree.words) print(word.name, word.help);
+  for (const cli::CommandFlag& flag : tree.flags) print(flag.names.front() + " " + flag.value, flag.help);
+  if (!tree.examples.empty()) std::cout << '\n' << tree.examples;
+}
+
+// `command` is sqoop, or a tool that is a command of its own.
+cli::CommandTree DescribeTools(const std::string& command) {
+  cli::CommandTree sqoop;
+  for (const Tool& tool : kTools) {
+    cli::CommandTree tree = tool.describe();
+    tree.name = tool.name;
+    if (tool.name == command) return tree;
+    tree.about = tool.summary;
+    if (!tool.is_own_command) sqoop.commands.push_back(std::move(tree));
+  }
+  return sqoop;
 }
 
 Result<std::string> ReadOptionsFile(const std::string& path) {
@@ -74,6 +102,7 @@ int FailTool(const std::string& command, const Status& status) {
 }
 
 int RunSqoop(std::vector<std::string> given) {
+  if (cli::AsksToDescribe(given)) return cli::PrintTree(DescribeTools(given[1]));
   config::Config::Sources sources{.file = config::UsualFile(), .allow_unknown_sections = true};
   for (; given.size() >= 2 && given[0] == "--set"; given.erase(given.begin(), given.begin() + 2)) {
     const size_t equals = given[1].find('=');
@@ -94,7 +123,7 @@ int RunSqoop(std::vector<std::string> given) {
                                                   "; tusk sqoop help lists the tools"));
   }
   if (words->back() == "--help") {
-    std::cout << tool->summary << ".\n\nusage: " << ToolCommand(*tool) << " FLAG...\n\n" << tool->help();
+    PrintToolHelp(*tool);
     return cli::kExitOk;
   }
   const auto config = security::LoadAndUse({sql::kSqlSettings, dfs::kDfsSettings}, sources);

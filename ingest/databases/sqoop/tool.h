@@ -16,8 +16,8 @@ struct Tool {
   // `words` follow the tool's name, with --options-file expanded. The tool prints its own result. The error kInvalidArgument
   // gives the exit code for a wrong command line.
   Result<cli::ExitCode> (*run)(const std::vector<std::string>& words, const config::Config& config);
-  // Returns the lines that describe the flags.
-  std::string (*help)();
+  // Returns the flags and examples.
+  cli::CommandTree (*describe)();
   // The tool is `tusk NAME`, and is not listed among Sqoop's.
   bool is_own_command = false;
 };

@@ -140,9 +140,11 @@ Result<Verification> PrepareSubscription(const Flags& flags, const config::Confi
 
 }  // namespace
 
-std::string VerifyHelp() {
-  return FlagHelp({kVerifyFlags, kConnectionFlags}) +
-         "\nThe exit code is 0 if all tables are equal, and 4 if one is not.\n\nExample:\n  tusk verify --subscription shop\n";
+cli::CommandTree DescribeVerifyTool() {
+  cli::CommandTree tree = DescribeFlags({kVerifyFlags, kConnectionFlags});
+  tree.examples =
+      "The exit code is 0 if all tables are equal, and 4 if one is not.\n\nExample:\n  tusk verify --subscription shop\n";
+  return tree;
 }
 
 Result<cli::ExitCode> RunVerify(const std::vector<std::string>& words, const config::Config& config) {

@@ -144,6 +144,18 @@ Result<JobOptions> ParseJobFlags(Job job, std::span<const std::string> words) {
   return options;
 }
 
+cli::CommandTree DescribeJob(Job job) {
+  cli::CommandTree tree = job == Job::kItemSimilarity
+                              ? cli::CommandTree{"itemsimilarity", "Writes the most similar items of each item"}
+                              : cli::CommandTree{"recommenditembased", "Writes recommendations for each user"};
+  for (const JobFlag& flag : FlagsOf(job)) {
+    std::vector<std::string> names{std::string("--").append(flag.name)};
+    if (!flag.short_name.empty()) names.push_back(std::string("-").append(flag.short_name));
+    tree.flags.push_back({.names = names, .value = std::string(flag.value), .help = std::string(flag.help)});
+  }
+  return tree;
+}
+
 std::string JobFlagHelp(Job job) {
   std::string help;
   for (const JobFlag& flag : FlagsOf(job)) {

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "common/base/result.h"
+#include "common/cli/command_tree.h"
 #include "sqlgateway/learning/options.h"
 
 namespace tusk::sql::mahout {
@@ -31,5 +32,6 @@ struct JobOptions {
 
 Result<JobOptions> ParseJobFlags(Job job, std::span<const std::string> words);
 std::string JobFlagHelp(Job job);
+cli::CommandTree DescribeJob(Job job);
 
 }  // namespace tusk::sql::mahout

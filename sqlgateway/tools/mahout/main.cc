@@ -7,6 +7,7 @@
 #include "common/base/try.h"
 #include "common/cli/exit_code.h"
 #include "common/cli/progress.h"
+#include "common/cli/tree_json.h"
 #include "common/config/usual_file.h"
 #include "common/security/use_security.h"
 #include "dfs/protocol/settings.h"
@@ -95,6 +96,8 @@ Status RunMahoutJob(Job job, const JobOptions& options) {
 }
 
 int RunMahout(const std::vector<std::string>& words) {
+  if (cli::AsksToDescribe(words))
+    return cli::PrintTree({.commands = {DescribeJob(Job::kItemSimilarity), DescribeJob(Job::kRecommendItemBased)}});
   const auto is_help = [](const std::string& word) { return word == "--help" || word == "-h"; };
   if (words.empty() || is_help(words[0])) return std::cout << kMahoutUsage, words.empty() ? cli::kExitUsage : cli::kExitOk;
   const std::string package = "org.apache.mahout.cf.taste.hadoop.", command = "tusk mahout " + words[0];

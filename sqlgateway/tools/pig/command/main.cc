@@ -11,6 +11,7 @@
 
 #include "common/base/try.h"
 #include "common/cli/exit_code.h"
+#include "common/cli/tree_json.h"
 #include "common/config/usual_file.h"
 #include "common/observe/logging.h"
 #include "common/text/ascii.h"
@@ -84,6 +85,8 @@ void RunGrunt(ScriptReader& reader, Session& session) {
 
 int RunPig(std::vector<std::string> arguments) {
   PigFlags flags;
+  if (cli::AsksToDescribe(arguments))
+    return cli::PrintTree(cli::AskForTree([&flags] { ParsePigFlags({}, &flags); }).value_or(cli::CommandTree{}));
   if (const auto code = ParsePigFlags(std::move(arguments), &flags)) return *code;
   // A closed output is an error of the step that writes to it, which then removes its temporary files.
   std::signal(SIGPIPE, SIG_IGN);
