@@ -1,0 +1,94 @@
+"""`tusk load` makes the right table, or none."""
+import gzip
+import json
+import subprocess
+import unittest
+
+from local_cluster import LocalCluster
+from waiting import wait_until
+
+HEADER, ROWS = "item,day,weight\n", "bolt,2026-01-31,2.5\nnut,2026-02-01,1200\n"
+COLUMNS = [{"name": "item", "type": "text"}, {"name": "day", "type": "date"}, {"name": "weight", "type": "double precision"}]
+
+
+class Load(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.cluster = cls.enterClassContext(LocalCluster("--secure", "--no-console", nodes=1))
+
+    def write(self, content, name="parts.csv"):
+        (self.cluster.scratch / name).write_bytes(content if isinstance(content, bytes) else content.encode())
+        return name
+
+    def assert_loads(self, *words, table="parts", **options):
+        self.assertEqual(json.loads(self.cluster.tusk("load", "--json", *words, **options)), {"table": table, "rows": 2, "columns": COLUMNS})
+        rows = self.cluster.csv_rows(f"SELECT * FROM {table} ORDER BY 1")
+        self.cluster.csv_rows(f"DROP TABLE {table}")
+        self.assertEqual(rows, ROWS.splitlines())
+
+    def assert_refused(self, pattern, *words, **options):
+        self.assertRegex(self.cluster.refused("load", *words, **options), pattern)
+        self.assertEqual(self.cluster.csv_rows("SELECT to_regclass('parts') IS NULL"), ["t"])
+
+    def test_all_forms_give_the_same_table(self):
+        self.assert_loads(self.write(HEADER + ROWS))
+        self.assert_loads(self.write("Parts in stock\n\n" + HEADER + ROWS))
+        self.assert_loads(self.write("item;day;weight\r\nbolt;31.01.2026;2,5\r\nnut;01.02.2026;1.200\r\n".encode("utf-16")))
+        self.assert_loads(self.write(gzip.compress((HEADER + ROWS).encode()), "2026.05 Ann's [*].CSV.gz"), table="t_2026_05_ann_s")
+        self.assert_loads("-", "--table", 'public."a;""b"', stdin=HEADER + ROWS, table='"a;""b"')
+        self.assert_loads(self.write(ROWS, "order.txt"), "--columns", "item,day,weight", table='"order"')
+        self.assert_loads(self.write(HEADER.upper() + ROWS), "--normalize-names")
+        self.cluster.tusk("load", self.write(HEADER + ROWS, "source.csv"))
+        for name in ("parts.parquet", "parts.avro", "parts.json"):
+            self.cluster.csv_rows(f"COPY source TO 'dfs:///{name}'")
+            self.cluster.tusk("dfs", "-get", f"/{name}", name)
+            self.assert_loads(name)
+            self.assert_refused("delim.* does not apply", name, "--delimiter", ";")
+
+    def test_units_and_other_headers_are_named(self):
+        self.assert_refused("parts.csv, line 2: .*,,kg.* units.*--skip 2 --header false", self.write(HEADER + ",,kg\n" + ROWS))
+        self.assert_loads("parts.csv", "--skip", "2", "--header", "false", "--columns", "item,day,weight")
+        self.assertIn(": 3\n", self.cluster.tusk("load", "parts.csv", "--keep-headings", "--table", "with_units"))
+        self.assert_refused("(?s)a row of units.*--skip N", self.write(HEADER + "name,ISO,kg\n" + ROWS))
+        self.assert_refused("line 4: .*units", self.write("Parts in stock\n\n" + HEADER + ",,kg\n" + ROWS))
+        self.assert_refused("(?s)may be a title.*--skip N", self.write("Parts in stock\n\n" + HEADER + "name,ISO,kg\n" + ROWS))
+        self.assert_refused("line 4: .*repeats the header", self.write((HEADER + ROWS) * 2))
+        self.assert_refused("line 3: .*repeats the header", self.write("name,city\nann,oslo\n" * 2))
+        self.assert_refused("line 4: .*another header", self.write(HEADER + ROWS + "tool,bought,price\n" + ROWS))
+
+    def test_codes_and_missing_values_are_no_headings(self):
+        self.assertIn("zip text", self.cluster.tusk("load", self.write("city,zip\na,01234\nb,54321\nc,12345\n", "zips.csv")))
+        self.assertIn("age bigint", self.cluster.tusk("load", self.write("name,age\na,1\nb,NA\nc,\nd,2\n", "ages.csv"), "--null", "NA"))
+
+    def test_an_ambiguous_file_names_the_flag(self):
+        self.assert_refused(r"(?s): parts.csv, line 2: .*--dates dmy\|mdy", self.write("id,day\n1,01/02/2026\n"))
+        self.cluster.tusk("load", "parts.csv", "--dates", "dmy", "--table", "days")
+        self.assertEqual(self.cluster.csv_rows("SELECT day FROM days"), ["2026-02-01"])
+        self.assert_refused("--skip-footer N", self.write(HEADER + ROWS + "Total,,1202.5\n"))
+        self.assert_loads("parts.csv", "--skip-footer", "1")
+
+    def test_mistakes_make_no_table(self):
+        self.assert_refused("cannot open", "absent/parts.csv")
+        self.assert_refused("cannot read", ".", "--table", "parts")
+        self.assert_refused("is empty", self.write(""))
+        self.assert_refused("--table", "-")
+        self.assert_refused("at most 63 bytes", "x" * 64 + ".csv")
+        self.assert_refused("line 4", self.write(HEADER + ROWS + "a,2026-01-01,1,2\n"))
+        self.assert_refused("3 columns, but --columns names 2", self.write(HEADER + ROWS), "--columns", "a,b")
+        self.assert_refused("temporary", "parts.csv", "--table", "pg_temp.parts")
+        self.cluster.tusk("load", "parts.csv", "--table", "once")
+        self.assert_refused("once already exists", "parts.csv", "--table", "once")
+
+    def test_a_user_loads_with_her_own_rights(self):
+        self.cluster.csv_rows("CREATE SCHEMA closed; CREATE SCHEMA shared; GRANT ALL ON SCHEMA shared TO ann")
+        self.assert_refused("(?i)permission denied", self.write(HEADER + ROWS), "-U", "ann", "--table", "closed.parts", user="ann")
+        self.assert_loads("parts.csv", "-U", "ann", "--table", "shared.parts", user="ann", table="shared.parts")
+
+    def test_a_killed_load_leaves_no_copy(self):
+        def has_copy():
+            listing = self.cluster.run("tusk", "dfs", "-find", "/", "-name", "load-_dev_stdin")
+            return bool(listing.stdout) if listing.returncode == 0 else None
+        with subprocess.Popen([self.cluster.program("tusk"), "load", "/dev/stdin"], stdin=subprocess.PIPE, env=self.cluster.environment()) as load:
+            wait_until(has_copy, "the upload")
+            load.kill()
+        wait_until(lambda: has_copy() is False, "the deletion of the upload")
