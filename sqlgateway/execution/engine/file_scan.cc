@@ -2,6 +2,7 @@
 
 #include <duckdb/main/client_context.hpp>
 #include <duckdb/planner/operator/logical_get.hpp>
+
 #include "sqlgateway/execution/engine/pruning/file_pruning.h"
 #include "sqlgateway/execution/engine/scalar_functions.h"
 #include "sqlgateway/storage/tables/row_count.h"
@@ -60,6 +61,7 @@ duckdb::TableFunction MakeFileScan(const std::string& name, duckdb::table_functi
   function.to_string = [](duckdb::TableFunctionToStringInput& input) {
     duckdb::InsertionOrderPreservingMap<std::string> facts;
     const auto& bind = input.bind_data->Cast<FileScanBind>();
+    facts["Location"] = bind.table.folder;
     facts["Files"] = std::to_string(bind.files.size()) + " of " + std::to_string(bind.table.snapshot->files.size());
     return facts;
   };

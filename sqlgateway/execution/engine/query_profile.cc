@@ -2,6 +2,9 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <duckdb/main/client_context.hpp>
+#include <duckdb/main/client_context_state.hpp>
+#include <duckdb/main/query_profiler.hpp>
 #include <exception>
 #include <map>
 #include <mutex>
@@ -9,11 +12,9 @@
 #include <set>
 #include <utility>
 
-#include <duckdb/main/client_context.hpp>
-#include <duckdb/main/client_context_state.hpp>
-#include <duckdb/main/query_profiler.hpp>
 #include "common/text/encoding.h"
 #include "sqlgateway/execution/engine/errors.h"
+#include "sqlgateway/execution/engine/plan_names.h"
 
 namespace tusk::sql::engine {
 namespace {
@@ -116,6 +117,14 @@ uint64_t RowsReturnedBy(const ProfilingNode& node) {
   return rows;
 }
 
+std::string ProjectionsBelow(const ProfilingNode& node) {
+  if (node.children.size() != 1) return {};
+  for (const auto& [key, value] : node.children[0]->GetOperatorMetrics().GetExtraInfo()) {
+    if (key == "__projections__") return value;
+  }
+  return {};
+}
+
 struct PlanWriter {
   // In a query that did not finish, this is not null. Only operators that have finished know their rows and time.
   const std::set<const ProfilingNode*>* interrupted = nullptr;
@@ -133,10 +142,14 @@ struct PlanWriter {
     boost::json::object details;
     for (const auto& [key, value] : metrics.GetExtraInfo()) {
       if (key == "__estimated_cardinality__" && value != "0") plan["estimated_rows"] = std::strtoull(value.c_str(), nullptr, 10);
-      if (key == "Location") plan["table"] = value.substr(value.rfind('/') + 1);
+      if (key == "Location" && !value.empty()) plan["table"] = TableNameInPlan(value);
       const std::string name = key == "__projections__" ? "Projections" : key == "__expression__" ? "Expression" : key;
       if (value.empty() || std::ranges::count(kShownDetails, name) == 0) continue;
-      details[name] = text::RepairUtf8(value.substr(0, kMaxDetailBytes)) + (value.size() > kMaxDetailBytes ? "..." : "");
+      // The engine adds projections that only put the columns in order, and they have no names.
+      if (name == "Projections" && value.starts_with('#') && value.find_first_not_of("#0123456789\n") == value.npos) continue;
+      const std::string shown =
+          name == "Groups" || name == "Aggregates" ? NameAggregateInputs(value, ProjectionsBelow(node)) : value;
+      details[name] = text::RepairUtf8(shown.substr(0, kMaxDetailBytes)) + (shown.size() > kMaxDetailBytes ? "..." : "");
     }
     plan["details"] = std::move(details);
     boost::json::array children;

@@ -1,7 +1,5 @@
 #include "sqlgateway/execution/engine/table_names.h"
 
-#include <utility>
-
 #include <duckdb/catalog/catalog_entry/table_function_catalog_entry.hpp>
 #include <duckdb/function/replacement_scan.hpp>
 #include <duckdb/main/config.hpp>
@@ -12,9 +10,12 @@
 #include <duckdb/parser/statement/select_statement.hpp>
 #include <duckdb/parser/tableref/subqueryref.hpp>
 #include <duckdb/parser/tableref/table_function_ref.hpp>
+#include <utility>
+
 #include "common/base/random.h"
 #include "sqlgateway/execution/engine/errors.h"
 #include "sqlgateway/execution/engine/parquet_calendar.h"
+#include "sqlgateway/execution/engine/plan_names.h"
 #include "sqlgateway/execution/engine/pruning/planned_reads.h"
 #include "sqlgateway/execution/engine/table_files.h"
 #include "sqlgateway/execution/engine/text_scan.h"
@@ -106,6 +107,7 @@ void TableNames::Serve(duckdb::DatabaseInstance& database) {
   for (const char* scan : {"read_parquet", "parquet_scan"}) AddCalendarCheck(loader.GetTableFunction(Identifier(scan)).functions);
   AddFileScans(database, files_, find);
   AddLogOptimizer(database);
+  AddPlanNames(database);
   // Before DuckDB's own, which go by the ends of names.
   duckdb::ReplacementScanList scans;
   scans.emplace_back(Replace, duckdb::make_uniq<Link>(this));

@@ -1,15 +1,16 @@
 #include "sqlgateway/execution/jobs/fragment_runner.h"
 
 #include <atomic>
-#include <utility>
-
 #include <duckdb/common/random_engine.hpp>
 #include <duckdb/common/types/hash.hpp>
 #include <duckdb/function/table_function.hpp>
 #include <duckdb/main/client_config.hpp>
 #include <duckdb/main/extension/extension_loader.hpp>
 #include <duckdb/main/query_result_stream.hpp>
+#include <utility>
+
 #include "common/base/try.h"
+#include "sqlgateway/execution/engine/plan_names.h"
 #include "sqlgateway/execution/jobs/plan_file.h"
 #include "sqlgateway/execution/jobs/sorted_output.h"
 #include "sqlgateway/execution/jobs/table_split.h"
@@ -78,7 +79,10 @@ class FragmentRunner::ReceivedChunks {
 };
 
 struct FragmentRunner::Engine {
-  Engine() { ReceivedChunks::Register(database.instance(), &arrivals); }
+  Engine() {
+    ReceivedChunks::Register(database.instance(), &arrivals);
+    engine::AddPlanNames(database.instance());
+  }
 
   // Leaves this one for the next task, and answers the one that was left before; null: none.
   static std::unique_ptr<Engine> Exchange(std::unique_ptr<Engine> engine) {

@@ -1,6 +1,8 @@
+#include <boost/algorithm/string/replace.hpp>
 #include <boost/json.hpp>
 
 #include "common/base/try.h"
+#include "sqlgateway/execution/engine/plan_names.h"
 #include "sqlgateway/execution/engine/query_profile.h"
 #include "sqlgateway/server/worker/listed_rows.h"
 #include "sqlgateway/server/worker/operations/operations.h"
@@ -12,7 +14,7 @@ namespace {
 
 constexpr size_t kDeepestPlan = 4096;  // levels of JSON, two for each operator
 
-std::string InfoOf(const boost::json::object& node, std::string_view key) {
+std::string InfoOf(const boost::json::object& node, std::string_view key, const char* separator = ", ") {
   const auto* info = node.if_contains("extra_info");
   const auto* value = info != nullptr && info->is_object() ? info->get_object().if_contains(key) : nullptr;
   if (value == nullptr) return {};
@@ -20,7 +22,8 @@ std::string InfoOf(const boost::json::object& node, std::string_view key) {
   std::string joined;
   if (value->is_array()) {
     for (const auto& part : value->get_array())
-      joined += (joined.empty() ? "" : ", ") + (part.is_string() ? std::string(part.get_string()) : boost::json::serialize(part));
+      joined +=
+          (joined.empty() ? "" : separator) + (part.is_string() ? std::string(part.get_string()) : boost::json::serialize(part));
   }
   return joined;
 }
@@ -36,15 +39,18 @@ PlanNode Read(const boost::json::value& json) {
   const auto* name = node.if_contains("name") != nullptr ? node.if_contains("name") : node.if_contains("operator_name");
   plan.name = engine::OperatorName(name != nullptr && name->is_string() ? std::string(name->get_string()) : "Result");
   plan.relation = InfoOf(node, "Table");
+  if (plan.relation.empty()) plan.relation = engine::TableNameInPlan(InfoOf(node, "Location"));
   plan.rows = InfoOf(node, "Estimated Cardinality");
   plan.filter = InfoOf(node, "Filters").empty() ? InfoOf(node, "Expression") : InfoOf(node, "Filters");
   plan.files = InfoOf(node, "Files");
   plan.condition = InfoOf(node, "Conditions");
   plan.sort_key = InfoOf(node, "Order By");
-  plan.group_key = InfoOf(node, "Groups");
+  std::string inputs;
   if (const auto* children = node.if_contains("children"); children != nullptr && children->is_array()) {
     for (const auto& child : children->get_array()) plan.children.push_back(Read(child));
+    if (plan.children.size() == 1) inputs = InfoOf(children->get_array()[0].get_object(), "Projections", "\n");
   }
+  plan.group_key = boost::replace_all_copy(engine::NameAggregateInputs(InfoOf(node, "Groups", "\n"), inputs), "\n", ", ");
   // A projection in between tells nobody anything.
   if (plan.name == "Result" && plan.children.size() == 1) return PlanNode(plan.children[0]);
   return plan;

@@ -1,5 +1,6 @@
 """Query profiles. The expected numbers of rows follow from the data."""
 import json
+import re
 
 from sql_client import Client, refusal
 
@@ -48,6 +49,25 @@ def check_profiles_count_rows(cluster):
     assert cluster.psql("ann", JOIN).stderr == ""
 
 
+def check_plans_and_profiles_name_tables_and_columns(cluster):
+    ann = Client(cluster, "ann")
+    session = session_with_tables(ann)
+    for statement, in_plan, in_profile in [
+        (JOIN, ["Group Key: country", "Seq Scan on orders", "Seq Scan on customers"], "sum(amount)"),
+        ("SELECT customer, country, max(amount) FILTER (WHERE id > 5) FROM orders JOIN customers ON id = customer GROUP BY 1, 2 ORDER BY 1",
+         ["Group Key: customer, country"], "max(amount) FILTER (WHERE (id > 5))"),
+        ("SELECT DISTINCT country FROM customers WHERE id IN (SELECT amount FROM orders) ORDER BY 1", ["Group Key: country", "amount"], "country"),
+        ("SELECT id, rank() OVER (PARTITION BY country ORDER BY id) FROM customers ORDER BY 2, 1", [], "PARTITION BY country"),
+        ("SELECT id FROM customers UNION SELECT customer FROM orders ORDER BY 1", ["Group Key: id"], "id"),
+        ("SELECT id FROM customers c WHERE id > (SELECT min(amount) - 1 FROM orders WHERE customer = c.id) ORDER BY 1", [], "min(amount)"),
+    ]:
+        plan, run = cluster.sql("ann", f"EXPLAIN {statement}"), ann.done(session, statement)
+        profile = json.dumps([one["details"] for one in operators(ann.profile(run)["queries"][0]["plan"])])
+        assert all(words in plan for words in in_plan) and in_profile in profile and not re.search("#|__internal", plan + profile), (plan, profile)
+        rows = ["|".join(value or "" for value in row) for row in run["statements"][0]["rows"]]
+        assert sorted(rows) == sorted(cluster.sql("ann", statement).splitlines()), statement
+
+
 def check_profiles_mark_the_failure(cluster):
     ann = Client(cluster, "ann")
     session = session_with_tables(ann)
@@ -72,6 +92,8 @@ def check_profiles_of_jobs(cluster):
     assert all(stage["tasks_reported"] == stage["tasks"] and stage["ms"] > 0 and "failed" not in stage for stage in stages), profile
     assert stages[-1]["rows"] == 10 and stages[-1]["inputs"] and not stages[0]["inputs"], profile
     assert [one["rows"] for stage in stages for one in operators(stage["plan"]) if one.get("table") == "orders"] == [300000], profile
+    plans = json.dumps([stage["plan"] for stage in stages])
+    assert "#" not in plans and all(words in plans for words in ("customer = id", "sum(amount)", '"Groups": "country"')), plans
 
     # A table of more than 32 MiB is divided among tasks.
     ann.done(session, """SET tusk.mode = interactive; CREATE TABLE visits AS SELECT i AS id, md5(i::text) AS visitor FROM generate_series(1, 1100000) AS t (i);
