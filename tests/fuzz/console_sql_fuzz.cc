@@ -1,6 +1,8 @@
 // The scripts that the console's editor sends.
 #include <glog/logging.h>
 
+#include <algorithm>
+
 #include "cluster/console/sql/script.h"
 #include "common/base/utf8.h"
 #include "sqlgateway/values/protocol/hidden_passwords.h"
@@ -21,9 +23,15 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   const std::string_view script = fuzz::View(data, size);
   const std::string shown = sql::HidePasswords(script);
   CHECK(shown == script ? !sql::MayHavePassword(script) : shown.ends_with("<hidden>"));
-  const auto statements = console::SplitScript(script);
+  const auto dialect = size % 2 == 0 ? console::Dialect::kPostgres : console::Dialect::kHive;
+  const auto statements = console::SplitScript(script, dialect);
   if (!statements.ok()) return 0;
   CHECK(IsUtf8(shown) && IsUtf8(console::FirstBytes(script, size / 2)));
+  const console::ScriptStatement& middle = (*statements)[statements->size() / 2];
+  const auto inside = console::StatementAtCursor(script, dialect, middle.PlaceOf(SIZE_MAX));
+  CHECK(inside.ok() && middle.sql.ends_with(inside->sql) && inside->PlaceOf(SIZE_MAX) == middle.PlaceOf(SIZE_MAX));
+  const auto anywhere = console::StatementAtCursor(script, dialect, size / 2);
+  CHECK(!anywhere.ok() || std::ranges::any_of(*statements, [&](const auto& one) { return one.sql.ends_with(anywhere->sql); }));
   size_t end = 0;
   for (const console::ScriptStatement& statement : *statements) {
     CHECK_LE(end, statement.offset);

@@ -57,6 +57,7 @@ PUBLIC_PATHS = (
     "sqlgateway/tools/shell/",
     "sqlgateway/values/protocol/",
     "sqlgateway/storage/files/",
+    "sqlgateway/language/hive/script.h",
     "sqlgateway/language/hive/settings.h",
     "sqlgateway/storage/remote/",
     "sqlgateway/storage/rowlog/",

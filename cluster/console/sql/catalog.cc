@@ -97,16 +97,39 @@ Result<json::object> ReadAboutTable(GatewayConnection& connection, std::string_v
   return versions;
 }
 
+// A path stands for the file of that very name, unless it has a star.
+std::string PatternOfFile(const std::string& path) {
+  if (path.find('*') == path.npos) return path;
+  std::string pattern;
+  for (const char c : path) {
+    if (std::string_view("*?[]{}\\").find(c) != path.npos) pattern += '\\';
+    pattern += c;
+  }
+  return pattern;
+}
+
+Result<json::object> SampleFile(GatewayConnection& connection, const QueryParameters& parameters) {
+  TUSK_ASSIGN(const std::string path, TextParameter(parameters, "path"));
+  if (!path.starts_with('/')) return InvalidArgument("the request needs the parameter path, with an absolute path of the DFS");
+  const std::string statement = FormatSql("SELECT * FROM {} LIMIT 100;", SqlString("dfs://" + PatternOfFile(path)));
+  TUSK_ASSIGN(const ResultPointer rows, connection.Query(statement));
+  json::object sample = TableJson(rows.get());
+  sample["sql"] = statement;
+  return sample;
+}
+
 }  // namespace
 
 Result<json::object> ReadCatalog(const Gateway& gateway, const Caller& caller, std::string_view topic,
                                  const QueryParameters& parameters) {
   const bool is_about_table = topic == "table" || topic == "sample" || topic == "versions";
-  if (!is_about_table && topic != "schemas" && topic != "tables") return NotFound("the catalog has no such route");
+  if (!is_about_table && topic != "schemas" && topic != "tables" && topic != "file")
+    return NotFound("the catalog has no such route");
   // A sample of a very large table must not become a job that reads all of it.
   TUSK_ASSIGN(const auto connection,
               GatewayConnection::Open(gateway, caller, "-c default_transaction_read_only=on -c tusk.mode=interactive"));
   if (is_about_table) return ReadAboutTable(*connection, topic, parameters);
+  if (topic == "file") return SampleFile(*connection, parameters);
   if (topic == "tables") return ListTables(*connection, parameters);
   json::object schemas;
   TUSK_ASSIGN(schemas["schemas"], QueryObjects(*connection, kSchemasSql));

@@ -18,7 +18,10 @@ Status EditorSession::Start(ScriptOrder order, const std::shared_ptr<ScriptRun>&
   if (!connection_ || (last_run_ && last_run_->transaction() == "lost") || !IsStillConnected(connection_->get()))
     return Unavailable("its connection to the SQL gateway was lost");
   if (last_run_) last_run_->Retire();
-  thread_ = std::thread([connection = connection_.get(), order = std::move(order), run] { RunScript(*connection, order, *run); });
+  thread_ = std::thread([connection = connection_.get(), order = std::move(order), run, &history] {
+    run->Finish(RunScript(*connection, order, *run),
+                [&](const json::object& summary) { return history.Store(run->user(), summary); });
+  });
   last_run_ = run;
   history.Add(run);
   return OkStatus();

@@ -1,4 +1,4 @@
-// The session of a browser tab: a connection to the gateway, and the script that runs or ran last on it.
+// The session of a tab of the editor: a connection to the gateway, and the script that runs or ran last on it.
 //
 // Thread: any. A script runs on a thread of its own.
 #pragma once

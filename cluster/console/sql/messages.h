@@ -17,6 +17,8 @@ namespace tusk::console {
 
 namespace json = boost::json;
 
+inline constexpr size_t kMaxSqlRequestBytes = 1 << 20;
+
 json::array ColumnsJson(const PGresult* result);
 json::array RowJson(const PGresult* result, int row);
 // Returns {"columns", "rows"}.

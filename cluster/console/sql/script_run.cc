@@ -1,5 +1,6 @@
 #include "cluster/console/sql/script_run.h"
 
+#include <cstdio>
 #include <utility>
 
 #include "cluster/console/sql/script.h"
@@ -12,14 +13,26 @@ namespace {
 constexpr size_t kMaxKeptScriptBytes = 32 << 10, kMaxKeptErrorBytes = 1000;
 constexpr char kRowsAreGone[] = "The rows were kept only until the next run, or until the session ended.";
 
+// The history orders the runs of one millisecond by their ids, so an id begins with a finer time.
+std::string NewRunId() {
+  char ticks[17];
+  std::snprintf(ticks, sizeof ticks, "%016llx",
+                static_cast<unsigned long long>(std::chrono::steady_clock::now().time_since_epoch().count()));
+  return ticks + NewId();
+}
+
 }  // namespace
 
 double MillisecondsSince(std::chrono::steady_clock::time_point begin) {
   return std::chrono::duration<double, std::milli>(std::chrono::steady_clock::now() - begin).count();
 }
 
-ScriptRun::ScriptRun(std::string user, std::string_view script, size_t statement_count)
-    : user_(std::move(user)), statement_count_(statement_count), started_ms_(Clock::System().WallMillis()) {
+ScriptRun::ScriptRun(std::string user, std::string_view script, Dialect dialect, size_t statement_count)
+    : id_(NewRunId()),
+      user_(std::move(user)),
+      dialect_(dialect),
+      statement_count_(statement_count),
+      started_ms_(Clock::System().WallMillis()) {
   const std::string shown = sql::HidePasswords(script);
   has_password_ = shown != script;
   kept_script_ = FirstBytes(shown, kMaxKeptScriptBytes);
@@ -31,15 +44,21 @@ void ScriptRun::Update(const std::function<void(RunState&)>& change) {
   change(run_);
 }
 
-void ScriptRun::Finish(std::string transaction) {
-  const std::lock_guard lock(mutex_);
+void ScriptRun::Finish(std::string transaction, const std::function<Status(const json::object&)>& store) {
+  json::object summary = Summarize();
+  std::unique_lock lock(mutex_);
   const json::object& last = run_.statements.back().fields;
-  state_ = last.at("state").as_string();
+  summary["state"] = last.at("state");
   // An error can quote its statement.
   if (const auto* error = last.if_contains("error"); error != nullptr && !has_password_)
-    error_ = FirstBytes(error->at("message").as_string(), kMaxKeptErrorBytes);
+    summary["error"] = error_ = FirstBytes(error->at("message").as_string(), kMaxKeptErrorBytes);
+  lock.unlock();
+  const Status stored = store(summary);
+  lock.lock();
+  if (!stored.ok()) store_failure_ = stored.message();
+  state_ = summary.at("state").as_string();
   transaction_ = std::move(transaction);
-  elapsed_ms_ = MillisecondsSince(begin_);
+  elapsed_ms_ = summary.at("elapsed_ms").as_double();
   run_.progress.reset();
   ended_.notify_all();
 }
@@ -95,6 +114,8 @@ json::object ScriptRun::Summarize() const {
   const std::lock_guard lock(mutex_);
   json::object summary = CommonFields();
   summary["sql"] = kept_script_;
+  summary["dialect"] = DialectName(dialect_);
+  if (!store_failure_.empty()) summary["store_failure"] = store_failure_;
   summary["is_complete"] = is_script_complete_;
   summary["error"] = error_.empty() ? json::value() : json::value(error_);
   return summary;

@@ -15,6 +15,7 @@
 
 #include "cluster/console/sql/csv_spool.h"
 #include "cluster/console/sql/messages.h"
+#include "cluster/console/sql/script.h"
 
 namespace tusk::console {
 
@@ -39,14 +40,14 @@ struct Download {
 
 class ScriptRun {
  public:
-  ScriptRun(std::string user, std::string_view script, size_t statement_count);
+  ScriptRun(std::string user, std::string_view script, Dialect dialect, size_t statement_count);
 
   const std::string& id() const { return id_; }
   const std::string& user() const { return user_; }
 
   void Update(const std::function<void(RunState&)>& change);
-  // The run gets the state of its last statement.
-  void Finish(std::string transaction);
+  // The run gets the state of its last statement. `store` gets its summary before any request can see that the run has ended.
+  void Finish(std::string transaction, const std::function<Status(const json::object&)>& store);
   void RequestCancel() { is_cancel_requested_ = true; }
   bool is_cancel_requested() const { return is_cancel_requested_; }
   // Returns the state of the session's transaction, or nothing while the script runs.
@@ -66,7 +67,8 @@ class ScriptRun {
  private:
   json::object CommonFields() const;
 
-  const std::string id_ = NewId(), user_;
+  const std::string id_, user_;
+  const Dialect dialect_;
   const size_t statement_count_;
   const int64_t started_ms_;
   const std::chrono::steady_clock::time_point begin_ = std::chrono::steady_clock::now();
@@ -78,7 +80,7 @@ class ScriptRun {
   mutable std::mutex mutex_;
   mutable std::condition_variable ended_;
   RunState run_;
-  std::string state_ = "running", error_;
+  std::string state_ = "running", error_, store_failure_;
   std::optional<std::string> transaction_;
   double elapsed_ms_ = 0;
 };

@@ -7,6 +7,7 @@
 #include "common/base/try.h"
 #include "common/base/units.h"
 #include "common/text/hex.h"
+#include "common/text/sql_template.h"
 #include "sqlgateway/tools/shell/postgres_types.h"
 #include "sqlgateway/values/protocol/hidden_passwords.h"
 #include "sqlgateway/values/protocol/profile_notice.h"
@@ -78,9 +79,7 @@ class ScriptRunner {
     bool is_lost = false;
     for (const ScriptStatement& statement : order_.statements) {
       Begin(statement);
-      if (run_.is_cancel_requested()) {
-        now_->error = {std::string(sql::sqlstate::kCancelled), "the script was canceled before this statement"};
-      } else if (const Status sent = SendAndReceive(); !sent.ok()) {
+      if (const Status sent = SendAndReceive(); !sent.ok()) {
         is_lost = true;
         now_->error = {"08006", sent.message(), now_->error ? now_->error->message : "",
                        "The session has ended. Check whether the statement has taken effect before you run it again."};
@@ -109,7 +108,25 @@ class ScriptRunner {
     });
   }
 
+  // A rollback or a RESET can have changed the setting, so each run sets it. A failed transaction must end first.
+  Status SetDialect() {
+    if (!order_.dialect || has_set_dialect_ || PQtransactionStatus(connection_.get()) == PQTRANS_INERROR) return OkStatus();
+    has_set_dialect_ = true;
+    const std::string statement = FormatSql("SET tusk.dialect = {}", RawSql(std::string(DialectName(*order_.dialect))));
+    if (PQsendQuery(connection_.get(), statement.c_str()) == 0) return LostConnection(connection_.get());
+    while (true) {
+      TUSK_ASSIGN(const ResultPointer result, connection_.NextResult([this] { return Tick(); }));
+      if (!result) break;
+      if (PQresultStatus(result.get()) == PGRES_FATAL_ERROR) now_->error = ErrorOf(result.get());
+    }
+    return PQstatus(connection_.get()) == CONNECTION_OK ? OkStatus() : LostConnection(connection_.get());
+  }
+
   Status SendAndReceive() {
+    TUSK_TRY(SetDialect());
+    if (run_.is_cancel_requested())
+      now_->error = {std::string(sql::sqlstate::kCancelled), "the script was canceled before this statement"};
+    if (now_->error) return OkStatus();
     if (PQsendQuery(connection_.get(), now_->statement->sql.c_str()) == 0) return LostConnection(connection_.get());
     PQsetSingleRowMode(connection_.get());
     while (true) {
@@ -281,15 +298,15 @@ class ScriptRunner {
   ScriptRun& run_;
   const std::shared_ptr<CsvSpool> spool_;
   std::optional<Pending> now_;
+  bool has_set_dialect_ = false;
   size_t grid_bytes_ = 0, profile_bytes_ = 0, notice_bytes_ = 0;
   steady_clock::time_point next_progress_, next_cancel_;
 };
 
 }  // namespace
 
-void RunScript(GatewayConnection& connection, const ScriptOrder& order, ScriptRun& run) {
-  std::string transaction = ScriptRunner(connection, order, run).RunAll();
-  run.Finish(std::move(transaction));
+std::string RunScript(GatewayConnection& connection, const ScriptOrder& order, ScriptRun& run) {
+  return ScriptRunner(connection, order, run).RunAll();
 }
 
 }  // namespace tusk::console

@@ -5,6 +5,8 @@
 #pragma once
 
 #include <memory>
+#include <optional>
+#include <string>
 #include <vector>
 
 #include "cluster/console/sql/connection.h"
@@ -15,6 +17,8 @@ namespace tusk::console {
 
 struct ScriptOrder {
   std::vector<ScriptStatement> statements;
+  // Without one, the session keeps its dialect.
+  std::optional<Dialect> dialect;
   size_t max_rows = 0;
   // A second connection asks for the progress of a long statement.
   Gateway gateway;
@@ -22,7 +26,7 @@ struct ScriptOrder {
   std::shared_ptr<SpoolSpace> space;
 };
 
-// Returns once it has finished the run.
-void RunScript(GatewayConnection& connection, const ScriptOrder& order, ScriptRun& run);
+// Returns the state of the session's transaction, with which the caller finishes the run.
+std::string RunScript(GatewayConnection& connection, const ScriptOrder& order, ScriptRun& run);
 
 }  // namespace tusk::console

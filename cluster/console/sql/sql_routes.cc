@@ -9,6 +9,7 @@
 
 #include "cluster/console/protocol/settings.h"
 #include "cluster/console/sql/catalog.h"
+#include "cluster/console/sql/documents.h"
 #include "cluster/console/sql/editor_session.h"
 #include "cluster/console/sql/leases.h"
 #include "cluster/console/sql/upload.h"
@@ -21,12 +22,14 @@ namespace tusk::console {
 namespace {
 
 constexpr std::string_view kSqlPrefix = "/api/sql/";
-constexpr size_t kMaxSqlRequestBytes = 1 << 20, kDownloadPieceBytes = 256 << 10;
+constexpr size_t kDownloadPieceBytes = 256 << 10;
 constexpr uint64_t kDefaultGridRows = 1000, kMaxGridRows = 10'000, kMaxWaitMs = 1000;
 
 // A path such as runs/ID/cancel. Missing parts are empty.
 struct SqlPath {
   std::string collection{}, id{}, action{};
+
+  bool IsOfDocuments() const { return collection == "tabs" || collection == "queries"; }
 };
 
 SqlPath SplitSqlPath(std::string_view path) {
@@ -60,6 +63,22 @@ Result<json::object> ReadJsonBody(http::Exchange& exchange) {
   return ParseRequestBody(body);
 }
 
+Result<std::optional<Dialect>> DialectOfRequest(const json::object& body) {
+  if (!body.contains("dialect")) return std::optional<Dialect>();
+  TUSK_ASSIGN(const std::string name, TextMember(body, "dialect"));
+  TUSK_ASSIGN(const Dialect dialect, ParseDialect(name));
+  return std::optional(dialect);
+}
+
+Result<std::vector<ScriptStatement>> StatementsOfRequest(const json::object& body, std::string_view script, Dialect dialect) {
+  if (!body.contains("cursor")) return SplitScript(script, dialect);
+  boost::system::error_code error;
+  const auto cursor = body.at("cursor").to_number<uint64_t>(error);
+  if (error) return InvalidArgument("\"cursor\" must be a whole number from 0 to the length of the script");
+  TUSK_ASSIGN(ScriptStatement statement, StatementAtCursor(script, dialect, cursor));
+  return std::vector{std::move(statement)};
+}
+
 http::Response Uncached(http::Response response) {
   response.headers.insert({{"Cache-Control", "no-store"}, {"X-Content-Type-Options", "nosniff"}});
   return response;
@@ -86,6 +105,7 @@ class SqlService {
           options.user = user;
           return dfs::FileSystem::Connect(std::move(options));
         }),
+        store_(files),
         sessions_({"session", "Its settings and temporary tables are gone, and an open transaction was rolled back.", 16, 256,
                    config.Get(kConsoleIdleTimeout)}),
         uploads_({"upload", "Drop the file again.", 4, 32, config.Get(kConsoleIdleTimeout)}) {
@@ -146,14 +166,11 @@ class SqlService {
     return run->FindDownload(statement);
   }
 
-  Result<std::string> Get(const http::Request& request, const Caller& caller, const SqlPath& path) const {
+  Result<std::string> Get(const http::Request& request, const Caller& caller, const SqlPath& path) {
     if (path.collection == "catalog" && path.action.empty())
       return Serialized(ReadCatalog(gateway_, caller, path.id, request.query));
-    if (path.collection == "history" && path.id.empty()) {
-      json::object history;
-      history["history"] = history_.List(caller.user);
-      return json::serialize(history);
-    }
+    if (path.collection == "history" && path.id.empty()) return json::serialize(history_.List(caller.user));
+    if (path.IsOfDocuments() && path.id.empty()) return Serialized(documents_.List({caller.user, path.collection}));
     if (path.collection == "uploads" && path.id.empty()) {
       TUSK_ASSIGN(const uint64_t bytes, NumberParameter(request.query, "bytes", 0, UINT64_MAX));
       if (bytes > max_upload_bytes_) return UploadTooLarge(max_upload_bytes_);
@@ -183,7 +200,11 @@ class SqlService {
       TUSK_ASSIGN(const auto run, history_.Find(caller.user, path.id));
       run->RequestCancel();
     } else if (path.collection == "history" && path.id == "clear") {
-      history_.Clear(caller.user);
+      TUSK_TRY(history_.Clear(caller.user));
+    } else if (path.IsOfDocuments() && path.action == "save") {
+      TUSK_TRY(documents_.Save({caller.user, path.collection}, path.id, body));
+    } else if (path.IsOfDocuments() && path.action == "delete") {
+      TUSK_TRY(documents_.Delete({caller.user, path.collection}, path.id, body));
     } else {
       return NoSuchRoute();
     }
@@ -198,15 +219,18 @@ class SqlService {
 
   Result<json::object> StartRun(const Caller& caller, const std::string& id, const json::object& body) {
     TUSK_ASSIGN(const auto session, sessions_.Find(caller.user, id));
-    TUSK_TRY(CheckMembers(body, {"sql", "max_rows"}));
+    TUSK_TRY(CheckMembers(body, {"sql", "max_rows", "dialect", "cursor"}));
     TUSK_ASSIGN(const std::string script, TextMember(body, "sql"));
     boost::system::error_code error;
     const uint64_t max_rows = body.contains("max_rows") ? body.at("max_rows").to_number<uint64_t>(error) : kDefaultGridRows;
     if (error || max_rows > kMaxGridRows)
       return InvalidArgument("\"max_rows\" must be a whole number from 0 to " + std::to_string(kMaxGridRows));
-    TUSK_ASSIGN(auto statements, SplitScript(script));
-    const auto run = std::make_shared<ScriptRun>(caller.user, script, statements.size());
-    const Status started = session->Start({std::move(statements), max_rows, gateway_, caller, space_}, run, history_);
+    TUSK_ASSIGN(const auto chosen, DialectOfRequest(body));
+    const Dialect dialect = chosen.value_or(Dialect::kPostgres);
+    TUSK_ASSIGN(auto statements, StatementsOfRequest(body, script, dialect));
+    const auto run = std::make_shared<ScriptRun>(caller.user, body.contains("cursor") ? statements[0].sql : script, dialect,
+                                                 statements.size());
+    const Status started = session->Start({std::move(statements), chosen, max_rows, gateway_, caller, space_}, run, history_);
     if (started.code() == Code::kUnavailable) {
       sessions_.End(caller.user, id, started.message());
       return sessions_.Find(caller.user, id).status();
@@ -248,7 +272,9 @@ class SqlService {
   const uint64_t max_upload_bytes_;
   const std::shared_ptr<SpoolSpace> space_ = std::make_shared<SpoolSpace>();
   dfs::Users users_;
-  History history_;
+  UserStore store_;
+  Documents documents_{store_};
+  History history_{store_};
   Leases<EditorSession> sessions_;
   Leases<Upload> uploads_;
   std::mutex mutex_;
