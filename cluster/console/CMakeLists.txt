@@ -6,6 +6,14 @@ if(NOT TUSK_CODEMIRROR_DIR OR NOT TUSK_CHARTJS_DIR)
   return()
 endif()
 
+# The grid's library has no package. The glob makes the build configure itself again when cluster/tabulator has run.
+set(TUSK_TABULATOR_DIR ${PROJECT_SOURCE_DIR}/build/tabulator CACHE PATH "The directory dist of Tabulator's release")
+file(GLOB tabulator_script CONFIGURE_DEPENDS ${TUSK_TABULATOR_DIR}/js/tabulator_esm.min.js)
+if(NOT tabulator_script)
+  message(STATUS "The console is not built: it needs Tabulator, which cluster/setup or cluster/tabulator downloads")
+  return()
+endif()
+
 foreach(module web pages sql daemons rates command)
   add_subdirectory(${module})
 endforeach()

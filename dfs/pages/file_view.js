@@ -1,5 +1,6 @@
 // One path: what is known of it, and of a file its blocks and a look inside.
 import { bytes, count, h, many, time } from './page.js';
+import { consoleUser } from './console_link.js';
 import { sentence } from './dialog.js';
 import { policyText } from './policy.js';
 import { bytesOf, get, modeText } from './webhdfs.js';
@@ -94,13 +95,25 @@ export function asHex(piece, offset) {
   return rows.join('\n');
 }
 
+// Parquet, Avro and ORC files are known by their first bytes, and CSV files by their names.
+function hasRows(path, head) {
+  return /\.[ct]sv(\.(gz|bz2|zst))?$/i.test(path) || (asText(head, true) === null && /^(PAR1|Obj\x01|ORC)/.test(String.fromCharCode(...head.subarray(0, 4))));
+}
+
+// Only the console can ask the SQL gateway, so the script is the console's.
+async function showRows(path, element) {
+  element.replaceChildren(h('p', { class: 'muted', 'aria-busy': 'true' }, 'Reading the rows\u2026'));
+  element.replaceChildren(await orReason(import('./sql_file.js'), ({ fileRows }) => fileRows(path)));
+}
+
 // The beginning of a file; with a choice of its end where there is more than is shown.
 export function preview(path, length) {
-  const shown = h('div', { 'aria-live': 'polite' });
+  const shown = h('div', { 'aria-live': 'polite' }), rows = h('div');
   const show = async (end) => {
     try {
       const offset = end ? Math.max(0, length - kPreviewBytes) : 0;
       const piece = await bytesOf(path, offset, Math.min(length, kPreviewBytes));
+      if (consoleUser && offset === 0 && !rows.hasChildNodes() && hasRows(path, piece)) showRows(path, rows);
       const text = asText(piece, offset === 0);
       const cut = end ? Math.max(0, piece.length - kHexBytes) & ~15 : 0;
       const hex = () => asHex(piece.subarray(cut, end ? undefined : kHexBytes), offset + cut);
@@ -116,8 +129,8 @@ export function preview(path, length) {
     show(end);
   };
   show(false);
-  return h('div', { class: 'preview' },
+  return [rows, h('div', { class: 'preview' },
     length > kPreviewBytes && h('div', { class: 'tools' },
       h('button', { 'aria-pressed': 'true', onclick: choose(false) }, 'Beginning'), h('button', { 'aria-pressed': 'false', onclick: choose(true) }, 'End')),
-    shown);
+    shown)];
 }

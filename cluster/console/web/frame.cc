@@ -29,8 +29,8 @@ constexpr ScriptView kScriptViews[] = {
     {"/ingest", "Ingest", "/streams", "ingest_view.js", ""},
     {"/sorted-tables", "Sorted tables", "/sorted-tables", "tablets_view.js", ""},
     {"/coordination", "Coordination", "/coordination", "coordination_view.js", ""},
-    {"/sql", "SQL", "/sql", "sql_editor.js", "codemirror.css show-hint.css sql.css"},
-    {"/tables", "Tables", "/tables", "sql_catalog.js", "sql.css"},
+    {"/sql", "SQL", "/sql", "sql_editor.js", "codemirror.css show-hint.css tabulator.css sql.css"},
+    {"/tables", "Tables", "/tables", "sql_catalog.js", "tabulator.css sql.css"},
     {"/queries", "Queries", "/sql", "sql_profile.js", "sql.css"},
 };
 

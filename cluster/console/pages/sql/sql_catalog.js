@@ -2,7 +2,7 @@
 import { bytes, count, h } from './page.js';
 import { get } from './sql_api.js';
 import { openInEditor } from './sql_draft.js';
-import { Grid } from './sql_grid.js';
+import { gridWithTools } from './sql_grid_tools.js';
 import { quoteName, selectFrom } from './sql_names.js';
 import { facts, nothing, problem, table } from './sql_parts.js';
 import { workspace } from './sql_sidebar.js';
@@ -26,7 +26,7 @@ const columnList = ({ columns }) => table('Columns', ['Name', 'Type', 'Nullable'
 async function sampleRows(relation) {
   const { columns, rows } = await get('/catalog/sample', relation);
   return rows.length === 0 ? nothing('No rows.') : h('div', { class: 'sql-result' },
-    h('p', { class: 'muted' }, h('small', null, 'Up to 100 rows, in no particular order.')), new Grid('Sample rows', columns, rows).element);
+    h('p', { class: 'muted' }, h('small', null, 'Up to 100 rows, in no particular order.')), gridWithTools('Sample rows', columns, rows, rows.length === 100));
 }
 
 async function versionList(relation) {

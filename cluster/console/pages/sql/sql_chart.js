@@ -1,10 +1,10 @@
 // A chart of a result, drawn by Chart.js, with the fields that choose its kind and its columns.
 import './chart.min.js';
 import { h, many } from './page.js';
-import { chartData, defaultChoice, kMaxSeries, numberColumns } from './sql_chart_data.js';
+import { chartData, defaultChoice, hasBars, kMaxSeries, labelOf, numberColumns } from './sql_chart_data.js';
 
 const kDayMs = 86_400_000;
-const kKinds = [['bar', 'Bars'], ['line', 'Line'], ['scatter', 'Points']];
+const kKinds = [['bar', 'Bars'], ['stacked', 'Stacked bars'], ['line', 'Line'], ['scatter', 'Points']];
 const darkTheme = matchMedia('(prefers-color-scheme: dark)');
 const colour = (name) => getComputedStyle(document.documentElement).getPropertyValue(name).trim();
 const shortened = (text) => (text.length > 24 ? `${text.slice(0, 23)}\u2026` : text);
@@ -16,10 +16,10 @@ const missingBars = (data) => ({
     const { ctx } = chart;
     ctx.save();
     Object.assign(ctx, { fillStyle: colour('--warn'), font: 'italic 11px system-ui, sans-serif', textAlign: 'center', textBaseline: 'bottom' });
-    data.series.forEach(({ column, values }, at) => values.forEach((value, row) => {
-      if (value !== null || !chart.isDatasetVisible(at)) return;
+    data.series.forEach(({ column, points, values }, at) => values.forEach((value, row) => {
+      if (value !== null || !points[row] || !chart.isDatasetVisible(at)) return;
       const { x, width } = chart.getDatasetMeta(at).data[row];
-      const text = data.points[row].row[column] ?? 'NULL';
+      const text = points[row].row[column] ?? 'NULL';
       ctx.fillText(ctx.measureText(text).width < width ? text : '\u00d7', x, Math.max(chart.chartArea.top + 16, chart.scales.y.getPixelForValue(0)) - 3);
     }));
     ctx.restore();
@@ -40,36 +40,37 @@ function timeAxis(points) {
   return { type: 'linear', min, max, afterBuildTicks, ticks: { callback, maxRotation: 0, autoSkipPadding: 24 } };
 }
 
-function configuration({ columns }, { kind, x }, data) {
-  const { axis, points, series } = data;
+function configuration({ columns }, { kind, x, ys, by }, data) {
+  const { axis, labels, points, series } = data, stacked = kind === 'stacked';
   const ink = colour('--muted'), grid = { color: colour('--line'), borderColor: colour('--line') };
-  const datasets = series.map(({ column, values }, at) => ({
-    label: columns[column].name, data: axis === 'category' ? values : values.map((y, row) => ({ x: points[row].x, y })),
+  const datasets = series.map(({ label, points: own, values }, at) => ({
+    label, data: axis === 'category' ? values : values.map((y, row) => ({ x: own[row].x, y })),
     backgroundColor: colour(`--series-${at + 1}`), borderColor: colour(`--series-${at + 1}`), borderWidth: kind === 'line' ? 2 : 0,
     borderRadius: 3, maxBarThickness: 64, showLine: kind === 'line', spanGaps: false, clip: 8,
     // A value between two gaps has no line, so it always needs its point.
     pointRadius: values.map((value, row) => (kind === 'scatter' || values.length <= 60 || (values[row - 1] ?? values[row + 1] ?? null) === null ? 3 : 0)),
   }));
   const scale = axis === 'time' ? timeAxis(points) : axis === 'number' ? { type: 'linear', ticks: {} }
-    : { type: 'category', offset: true, ticks: { callback: (at) => shortened(points[at].label) } };
+    : { type: 'category', offset: true, ticks: { callback: (at) => shortened(labels[at]) } };
   const zone = axis === 'time' && /tz|with time/.test(columns[x].type) ? ' (UTC)' : '';
+  const pointOf = ({ datasetIndex, dataIndex }) => series[datasetIndex].points[dataIndex];
   const title = (text) => ({ display: true, text, color: ink });
   return {
-    type: kind === 'bar' ? 'bar' : 'line',
-    data: { labels: axis === 'category' ? points.map((point) => point.label) : undefined, datasets },
+    type: hasBars(kind) ? 'bar' : 'line',
+    data: { labels, datasets },
     plugins: kind === 'bar' ? [missingBars(data)] : [],
     options: {
       animation: false, maintainAspectRatio: false, locale: 'en', interaction: { mode: 'nearest', intersect: false, axis: kind === 'bar' ? 'x' : 'xy' },
       scales: {
-        x: { ...scale, ticks: { ...scale.ticks, color: ink }, grid: { ...grid, display: axis !== 'category' }, title: title(x < 0 ? 'row' : columns[x].name + zone) },
-        y: { beginAtZero: kind === 'bar', ticks: { color: ink }, grid, title: title(datasets.map(({ label }) => label).join(', ')) },
+        x: { ...scale, stacked, ticks: { ...scale.ticks, color: ink }, grid: { ...grid, display: axis !== 'category' }, title: title(x < 0 ? 'row' : columns[x].name + zone) },
+        y: { beginAtZero: hasBars(kind), stacked, ticks: { color: ink }, grid, title: title(ys.map((at) => columns[at].name).join(', ')) },
       },
       plugins: {
-        legend: { display: series.length > 1, labels: { color: ink, boxWidth: 12 } },
+        legend: { display: series.length > 1 || by >= 0, labels: { color: ink, boxWidth: 12 } },
         // The tip shows the value as the server wrote it, since a double rounds long numbers.
-        tooltip: { callbacks: {
-          title: ([item]) => points[item.dataIndex].label,
-          label: ({ dataset, datasetIndex, dataIndex }) => `${dataset.label}: ${points[dataIndex].row[series[datasetIndex].column] ?? 'NULL'}`,
+        tooltip: { filter: pointOf, callbacks: {
+          title: ([item]) => item && labelOf(pointOf(item).text),
+          label: (item) => `${item.dataset.label}: ${pointOf(item).row[series[item.datasetIndex].column] ?? 'NULL'}`,
         } },
       },
     },
@@ -99,6 +100,7 @@ export class ResultChart {
       h('div', { class: 'sql-tools' },
         select('Kind', kKinds, this.choice.kind, (kind) => { this.choice.kind = kind; }),
         select('X axis', [[-1, '(row number)'], ...columns.map(({ name }, at) => [at, name])], this.choice.x, (x) => { this.choice.x = Number(x); }),
+        select('Series', [[-1, '(one for each Y)'], ...columns.map(({ name }, at) => [at, name])], this.choice.by, (by) => { this.choice.by = Number(by); }),
         h('div', { role: 'group', 'aria-label': 'Y axis', class: 'choices' }, h('span', null, 'Y axis'),
           this.boxes.map((box) => h('label', null, box, columns[box.value].name)))),
       this.notes, h('div', { class: 'canvas' }, this.canvas));
@@ -115,7 +117,8 @@ export class ResultChart {
     this.notes.replaceChildren(...data.notes.map((note) => h('li', null, note)));
     this.notes.hidden = data.notes.length === 0;
     const names = choice.ys.map((at) => result.columns[at].name).join(', ');
-    this.canvas.setAttribute('aria-label', `Chart of ${names} by ${result.columns[choice.x]?.name ?? 'row'}, ${many(data.points.length, 'row')}`);
+    const groups = choice.by < 0 ? '' : ` and ${result.columns[choice.by].name}`;
+    this.canvas.setAttribute('aria-label', `Chart of ${names} by ${result.columns[choice.x]?.name ?? 'row'}${groups}, ${many(data.points.length, 'row')}`);
     this.chart?.destroy();
     this.chart = new globalThis.Chart(this.canvas, configuration(result, choice, data));
   }

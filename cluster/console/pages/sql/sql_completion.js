@@ -10,6 +10,9 @@ export const kKeywords = `add all alter analyze and any as asc begin between by 
   recursive references refresh rename replace reset returning revoke right rollback rows schema select sequence set show table temporary then to
   true truncate unbounded union unique update using vacuum values view when where window with`.split(/\s+/);
 
+export const kHiveKeywords = `cluster database databases delimited describe directory distribute external fields inpath load location msck
+  overwrite partitioned partitions repair rlike sort stored tables tblproperties terminated use`.split(/\s+/);
+
 // The functions that are most often wanted. docs/reference/sql-functions.md has all of them.
 export const kFunctions = `abs age array_agg array_length array_position array_to_string avg bool_and bool_or btrim cardinality ceil char_length
   coalesce concat concat_ws corr count cume_dist current_setting date_bin date_part date_trunc decode dense_rank encode exp extract first_value
@@ -25,11 +28,12 @@ const kEndsFrom = new Set(['where', 'group', 'order', 'select', 'on', 'set', 'li
 const kToken = new RegExp([
   String.raw`(?<skip>--.*|/\*[^]*?(?:\*/|$(?![^]))|[eE]'(?:[^'\\]|\\[^]|'')*'?|'[^']*'?|\$(?<tag>[a-zA-Z_]*)\$[^]*?(?:\$\k<tag>\$|$(?![^])))`,
   '"(?<quoted>(?:[^"\n]|"")*)"?', String.raw`(?<word>[\w\u0080-\uffff][\w$\u0080-\uffff]*)`, String.raw`\S`].join('|'), 'g');
+const kHiveToken = /(?<skip>--.*|\/\*[^]*?(?:\*\/|$)|'(?:[^'\\]|\\[^])*'?|"(?:[^"\\]|\\[^])*"?)|`(?<quoted>[^`\n]*)`?|(?<word>\w+)|\S/g;
 
 // The tokens of the statement around an offset. `name` is what an identifier means, and `word` is set unless it has quotes.
-function statementAt(script, offset) {
+function statementAt(script, offset, isHive) {
   let tokens = [];
-  for (const { 0: text, index: from, groups } of script.matchAll(kToken)) {
+  for (const { 0: text, index: from, groups } of script.matchAll(isHive ? kHiveToken : kToken)) {
     if (text === ';' && from >= offset) break;
     const word = groups.word?.replace(/[A-Z]/g, (letter) => letter.toLowerCase());
     if (text === ';') tokens = [];
@@ -59,12 +63,13 @@ function namedTables(tokens) {
 
 // Returns {from, to, list: [{text, label, detail}]}, or null inside a string or a comment.
 // `catalog` has the asynchronous functions tables() and columns(table).
-export async function suggest(script, offset, catalog) {
-  const all = statementAt(script, offset);
+export async function suggest(script, offset, catalog, dialect) {
+  const isHive = dialect === 'hive', quote = (name) => quoteName(name, dialect);
+  const all = statementAt(script, offset, isHive);
   const typed = all.find((token) => token.from < offset && offset <= token.to && (token.skip || token.name !== undefined));
   if (typed?.skip || /^\d/.test(typed?.word)) return null;
   const from = typed?.from ?? offset;
-  const prefix = script.slice(from, offset).replace(/^"|"$/g, '').replaceAll('""', '"').toLowerCase();
+  const prefix = script.slice(from, offset).replace(/^["`]|["`]$/g, '').replaceAll('""', '"').toLowerCase();
   const tokens = all.filter((token) => !token.skip);
   let last = tokens.findLastIndex((token) => token.to <= from);
   const qualifier = tokens[last]?.text === '.' ? tokens[last - 1]?.name : undefined;
@@ -78,23 +83,23 @@ export async function suggest(script, offset, catalog) {
   const known = await catalog.tables();
   if (places.has(last)) {
     for (const table of known) {
-      if (qualifier === table.schema || (qualifier === undefined && table.schema === 'public')) offer(table.name, quoteName(table.name), 'table');
+      if (qualifier === table.schema || (qualifier === undefined && table.schema === 'public')) offer(table.name, quote(table.name), 'table');
     }
     if (qualifier === undefined) {
-      for (const schema of new Set(known.map((table) => table.schema))) offer(schema, quoteName(schema), 'schema');
-      for (const table of known) if (table.schema !== 'public') offer(table.name, qualifiedName(table), `table in ${table.schema}`);
+      for (const schema of new Set(known.map((table) => table.schema))) offer(schema, quote(schema), 'schema');
+      for (const table of known) if (table.schema !== 'public') offer(table.name, qualifiedName(table, dialect), `table in ${table.schema}`);
     }
   } else {
     const exists = (table) => known.some(({ schema, name }) => schema === table.schema && name === table.name);
     const sources = named.filter((table) => (qualifier === undefined || table.alias === qualifier) && exists(table));
-    for (const column of (await Promise.all(sources.map((table) => catalog.columns(table)))).flat()) offer(column.name, quoteName(column.name), column.type);
+    for (const column of (await Promise.all(sources.map((table) => catalog.columns(table)))).flat()) offer(column.name, quote(column.name), column.type);
     if (qualifier === undefined) {
       const lowerCase = /^[a-z]/.test(typed?.text ?? '');
-      for (const word of kKeywords) offer(word, lowerCase ? word : word.toUpperCase(), 'keyword');
-      for (const name of kFunctions) offer(name, `${name}(`, 'function');
+      for (const word of isHive ? [...kKeywords, ...kHiveKeywords] : kKeywords) offer(word, lowerCase ? word : word.toUpperCase(), 'keyword');
+      if (!isHive) for (const name of kFunctions) offer(name, `${name}(`, 'function');
     }
   }
   // A name whose closing quote is still missing reaches to the end of the line, and what follows the cursor is not part of it.
-  const unclosed = typed && /^"(?:[^"]|"")*$/.test(typed.text);
+  const unclosed = typed && /^"(?:[^"]|"")*$|^`[^`]*$/.test(typed.text);
   return { from, to: typed && !unclosed ? typed.to : offset, list };
 }

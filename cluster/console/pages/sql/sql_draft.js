@@ -1,27 +1,28 @@
-// The editor's text, and statements that other views hand to it. Both stay in this tab's storage and never appear in an address,
-// so that no link can put a statement before the user.
+// What the editor keeps in this browser tab from one page to the next, and statements that other views hand to it. Neither appears in
+// an address, so that no link can put a statement before the user.
 import { user } from './console.js';
 
-const kDraft = `tusk.sql.draft.${user}`, kHanded = `tusk.sql.handed.${user}`;
+const keyOf = (name) => `tusk.editor.${name}.${user}`;
 
-export const loadDraft = () => sessionStorage.getItem(kDraft) ?? '';
-
-export function saveDraft(text) {
+// Returns whether the storage had room.
+export function leave(name, value) {
   try {
-    sessionStorage.setItem(kDraft, text);
+    sessionStorage.setItem(keyOf(name), JSON.stringify(value));
+    return true;
   } catch {
-    // The text is too long for the storage. An older draft must not come back in its place.
-    sessionStorage.removeItem(kDraft);
+    sessionStorage.removeItem(keyOf(name));
+    return false;
   }
 }
 
-export function openInEditor(statement) {
-  sessionStorage.setItem(kHanded, statement);
-  location.assign('/sql');
+// The value is removed, so that a duplicate of the browser tab does not get it too.
+export function take(name) {
+  const text = sessionStorage.getItem(keyOf(name));
+  sessionStorage.removeItem(keyOf(name));
+  return JSON.parse(text);
 }
 
-export function takeHandedStatement() {
-  const statement = sessionStorage.getItem(kHanded);
-  sessionStorage.removeItem(kHanded);
-  return statement;
+export function openInEditor(sql, dialect = 'postgres') {
+  leave('handed', { sql, dialect });
+  location.assign('/sql');
 }

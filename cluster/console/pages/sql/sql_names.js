@@ -11,8 +11,12 @@ export const kReserved = new Set(`all analyse analyze and any array as asc asymm
   using values varchar variadic verbose when where window with xmlattributes xmlconcat xmlelement xmlexists xmlforest xmlnamespaces xmlparse xmlpi
   xmlroot xmlserialize xmltable`.split(/\s+/));
 
-export const quoteName = (name) => (/^[a-z_][a-z0-9_]*$/.test(name) && !kReserved.has(name) ? name : `"${name.replaceAll('"', '""')}"`);
+// Hive reserves many more words, and reads double quotes as a string, so its names always get backticks.
+export function quoteName(name, dialect) {
+  if (dialect === 'hive') return `\`${name.replaceAll('`', '``')}\``;
+  return /^[a-z_][a-z0-9_]*$/.test(name) && !kReserved.has(name) ? name : `"${name.replaceAll('"', '""')}"`;
+}
 
-export const qualifiedName = ({ schema, name }) => `${quoteName(schema)}.${quoteName(name)}`;
+export const qualifiedName = ({ schema, name }, dialect) => `${quoteName(schema, dialect)}.${quoteName(name, dialect)}`;
 
-export const selectFrom = (table) => `SELECT * FROM ${qualifiedName(table)} LIMIT 100;`;
+export const selectFrom = (table, dialect) => `SELECT * FROM ${qualifiedName(table, dialect)} LIMIT 100;`;

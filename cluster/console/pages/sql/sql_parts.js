@@ -1,6 +1,8 @@
 // Small parts that several SQL views show in the same way.
 import { count, h } from './page.js';
 
+export const kDialects = { postgres: 'PostgreSQL', hive: 'Hive' };
+
 export function elapsed(ms) {
   if (ms < 1000) return `${ms < 10 ? ms.toFixed(ms < 1 ? 2 : 1) : Math.floor(ms)} ms`;
   return ms < 120_000 ? `${(ms / 1000).toFixed(ms < 10_000 ? 2 : 1)} s` : `${count(Math.floor(ms / 60_000))} min ${Math.floor(ms / 1000) % 60} s`;

@@ -1,10 +1,11 @@
-// What a run has returned, as tabs below the editor: the rows, a chart, the profile, the messages and the history.
+// What a run has returned, as tabs below the editor: the rows, a chart, the profile, the messages, the history and the saved queries.
 import { h, many } from './page.js';
 import { addressOf } from './sql_api.js';
-import { Grid } from './sql_grid.js';
+import { gridWithTools } from './sql_grid_tools.js';
 import { historyTable } from './sql_history.js';
 import { elapsed, nothing, stateLabel, table } from './sql_parts.js';
 import { profileOf } from './sql_plan.js';
+import { savedTable } from './sql_saved.js';
 import { Tabs } from './sql_tabs.js';
 
 const firstWords = (sql) => sql.replace(/^(\s*--.*\n)+/, '').trim().replace(/\s+/g, ' ').slice(0, 60);
@@ -17,7 +18,7 @@ function rowsOf(statement) {
   if (state === 'canceled') return nothing(`The statement has no result: ${statement.error?.message ?? 'it was canceled'}.`);
   const caveats = [omitted, refusal, ...notices.map(({ severity, message }) => `${severity}: ${message}`).slice(0, 3)].filter(Boolean);
   return h('div', { class: 'sql-result' }, caveats.length > 0 && h('ul', { class: 'sql-caveats' }, caveats.map((text) => h('li', null, text))),
-    columns ? [new Grid('Result', columns, rows ?? []).element, statement.row_count === 0 && nothing('No rows.')] : nothing(h('code', null, tag)));
+    columns ? [gridWithTools('Result', columns, rows ?? [], Boolean(omitted)), statement.row_count === 0 && nothing('No rows.')] : nothing(h('code', null, tag)));
 }
 
 function messagesOf({ statements, statement_count: total }) {
@@ -29,8 +30,9 @@ function messagesOf({ statements, statement_count: total }) {
 }
 
 export class Results {
-  // `edit` gets a script from the history.
-  constructor(edit) {
+  // `edit` gets a script from the history, and `open` a saved query.
+  constructor({ edit, open }) {
+    this.saved = { name: 'Saved', fresh: true, make: () => savedTable(open) };
     this.history = { name: 'History', fresh: true, make: () => historyTable(edit) };
     this.tabs = new Tabs('Results');
     this.tools = h('div', { class: 'sql-tools' });
@@ -44,7 +46,11 @@ export class Results {
     this.run = null;
     this.chart?.close();
     this.tools.replaceChildren();
-    this.tabs.set([{ name: 'Result', make: () => nothing(text) }, this.history], 'Result');
+    this.tabs.set([{ name: 'Result', make: () => nothing(text) }, this.history, this.saved], 'Result');
+  }
+
+  refreshSaved() {
+    if (this.tabs.name === this.saved.name) this.tabs.show(this.saved.name);
   }
 
   show(run) {
@@ -76,7 +82,7 @@ export class Results {
       { name: 'Result', badge: hasRows && many(statement.row_count, 'row'), make: () => rowsOf(statement) },
       hasRows && { name: 'Chart', make: chart },
       statement.has_profile && { name: 'Profile', make: () => profileOf(run.run, index, statement) },
-      { name: 'Messages', badge: notices > 0 && many(notices, 'notice'), make: () => messagesOf(run) }, this.history,
+      { name: 'Messages', badge: notices > 0 && many(notices, 'notice'), make: () => messagesOf(run) }, this.history, this.saved,
     ].filter(Boolean), tab);
   }
 }

@@ -1,16 +1,27 @@
-// This tab's connection to the gateway: it runs scripts, follows them to their end, and knows the state of the transaction.
+// The connection of one of the editor's tabs to the gateway: it runs scripts, follows them to their end, and knows the state of the transaction.
 import { get, post, release } from './sql_api.js';
 
 const kWaitMs = 400, kRetryMs = 1000, kMaxAttempts = 10;
 
 export class Session {
-  constructor() {
-    this.id = null;
-    this.running = false;
-    this.transaction = 'idle';
-    addEventListener('beforeunload', (event) => { if (this.running || this.transaction === 'open') event.preventDefault(); });
-    addEventListener('pagehide', () => this.close());
+  // Takes what suspend() has returned on an earlier page.
+  constructor({ id = null, runId = null, transaction = 'idle' } = {}) {
+    Object.assign(this, { id, runId, transaction, running: false });
   }
+
+  get inTransaction() { return this.transaction === 'open' || this.transaction === 'failed'; }
+
+  get isBusy() { return this.running || this.inTransaction; }
+
+  // A page cannot tell whether its user will come back, so only a session that holds up nothing stays open.
+  suspend() {
+    const { id, runId, transaction } = this;
+    if (!this.isBusy) return { id, runId, transaction };
+    this.close();
+    return { transaction: 'lost' };
+  }
+
+  lastRun() { return get(`/runs/${this.runId}`); }
 
   close() {
     if (this.id) release(`/sessions/${this.id}`);
@@ -19,10 +30,10 @@ export class Session {
   }
 
   // Resolves to the run when it has ended, and calls `progress` with it until then.
-  async run(sql, maxRows, progress) {
+  async run(request, progress) {
     Object.assign(this, { running: true, canceled: false, runId: null });
     try {
-      this.runId = await this.start(sql, maxRows);
+      this.runId = await this.start(request);
       if (this.canceled) await this.cancel();
       const run = await this.follow(progress);
       this.transaction = run.transaction;
@@ -40,10 +51,10 @@ export class Session {
 
   // A script is never sent to a new session in place of one that has ended: without the old one's transaction and settings it
   // could mean something else.
-  async start(sql, maxRows) {
+  async start(request) {
     this.id ??= (await post('/sessions')).session;
     try {
-      return (await post(`/sessions/${this.id}/run`, { sql, max_rows: maxRows })).run;
+      return (await post(`/sessions/${this.id}/run`, request)).run;
     } catch (error) {
       if (error.status === 0) throw this.lose(error, 'The script may have been run.');
       throw error.status === 404 ? this.lose(error, 'Nothing was run.') : error;

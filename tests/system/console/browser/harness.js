@@ -39,6 +39,7 @@ class Session {
     this.browser = browser;
     this.contexts = [];
     this.faults = [];
+    this.beforeClose = [];
   }
 
   // `allowed`: console errors that the test provokes, as a refusal that the browser reports too.
@@ -64,6 +65,7 @@ class Session {
   }
 
   async close() {
+    await Promise.allSettled(this.beforeClose.splice(0).map((step) => step()));
     for (const context of this.contexts) await context.close();
     this.contexts = [];
   }

@@ -19,6 +19,8 @@ test('pictures of the console are taken', async (session) => {
     CREATE TABLE orders AS SELECT n AS id, date '2026-01-01' + floor(sqrt(n) * 1.15)::integer AS day, 1 + n * 7 % 200 AS product,
       CASE WHEN n % 97 < 30 + n / 2500 THEN 'web' ELSE 'store' END AS channel, 1 + n % 3 AS quantity FROM generate_series(1, 100000) AS t (n);
     CREATE TABLE customers (id bigint, name text, city text); CREATE SCHEMA marketing; CREATE SCHEMA staging`);
+  tusk('dfs', '-mkdir', '-p', '/user/ann');
+  tusk('dfs', '-chown', 'ann', '/user/ann');
   const page = await session.open(`${consoleUrl}/sql`, { viewport: { width: 1280, height: 800 } });
   await page.context().addCookies([{ name: 'tusk_user', value: 'ann', url: consoleUrl }]);
   await page.reload();

@@ -38,7 +38,7 @@ test('from a dropped CSV file to a chart and its profile, as two users with diff
     await showTab(page, 'Profile');
     const graph = page.getByRole('group', { name: 'Graph of the operators' });
     await graph.getByRole('button', { name: /Scan.*sales 4 rows [\d.]+ m?s/ }).waitFor();
-    await graph.getByRole('button', { name: /Aggregate.* 3 rows/ }).waitFor();
+    await graph.getByRole('button', { name: /Aggregate.*city 3 rows/ }).waitFor();
   };
   await ann.getByRole('button', { name: 'Query in the editor' }).click();
   await ann.locator('.CodeMirror').waitFor();

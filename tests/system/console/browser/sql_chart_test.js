@@ -41,3 +41,19 @@ test('a chart of a part of the rows says so', async (session) => {
   assert.equal((await chartOf(page)).type, 'bar', 'the choice is kept for the same columns');
   assert.deepEqual(await notes(page), []);
 });
+
+test('a chart has a series for each value of a column, and says which it leaves out', async (session) => {
+  const page = await openAs(session, 'bob', '/sql');
+  await run(page, `SELECT shop, day::date, n FROM (VALUES ('web', '2026-01-01', 1), (NULL, '2026-01-01', 2), ('web', '2026-01-02', 3), (NULL, '2026-01-03', 4))
+    AS t (shop, day, n) ORDER BY n`);
+  await showTab(page, 'Chart');
+  const point = (day, y) => ({ x: Date.UTC(2026, 0, day), y });
+  assert.deepEqual((await chartOf(page)).series, { web: [point(1, 1), point(2, 3)], '(NULL)': [point(1, 2), point(3, 4)] });
+  await page.getByLabel('Kind').selectOption('stacked');
+  assert.deepEqual(await chartOf(page), { type: 'bar', labels: ['2026-01-01', '2026-01-02', '2026-01-03'], series: { web: [1, 3, null], '(NULL)': [2, null, 4] } });
+  assert.deepEqual(await notes(page), []);
+  await page.locator('canvas').hover();
+  await run(page, "SELECT 'all' AS label, n, 'shop ' || n AS shop FROM generate_series(1, 8) AS t (n) ORDER BY n");
+  await page.getByRole('combobox', { name: 'Series' }).selectOption('shop');
+  assert.deepEqual(await notes(page), ['Only the first 6 of 8 values of shop are drawn.']);
+});

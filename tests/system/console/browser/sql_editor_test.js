@@ -97,7 +97,7 @@ test('a running statement shows its progress, Cancel ends it on the server, and 
   const sleeping = () => sqlAs('ann', "SELECT count(*) FROM pg_stat_activity WHERE state = 'active' AND query LIKE 'SELECT pg_sleep%'") === '1';
   const start = async () => {
     await write(page, 'SELECT 1;SELECT pg_sleep(3600);CREATE TABLE too_late (n int)');
-    await page.keyboard.press('Control+Enter');
+    await page.keyboard.press('Control+Shift+Enter');
     await page.getByText(/statement 2 of 3/).waitFor();
     await eventually('the statement runs', sleeping);
   };

@@ -4,7 +4,7 @@ const { execFileSync } = require('node:child_process');
 const fs = require('node:fs');
 const path = require('node:path');
 const { consoleUrl } = require('./console_harness.js');
-const { dfs, settled, tusk } = require('./harness.js');
+const { answered, dfs, settled, tusk } = require('./harness.js');
 
 // The first call for a user makes the token and the home directory.
 function tokenFile(user) {
@@ -22,9 +22,27 @@ const sqlAs = (user, script) => execFileSync(process.env.TUSK, ['sql', '-qAt', '
   input: script, encoding: 'utf8', stdio: 'pipe', env: { ...process.env, TUSK_SECURITY_TOKEN_FILE: tokenFile(user) },
 }).trimEnd();
 
-const openAs = (session, user, where, options = {}) => session.open(consoleUrl + where, {
-  ignoreHTTPSErrors: true, httpCredentials: { username: user, password: fs.readFileSync(tokenFile(user), 'utf8').trim() }, ...options,
-});
+// A new browser, which finds the tabs that the user has stored. It is not closed while it stores one, which could reach the next test.
+async function reopenAs(session, user, where, options = {}) {
+  const page = await session.open(consoleUrl + where, {
+    ignoreHTTPSErrors: true, httpCredentials: { username: user, password: fs.readFileSync(tokenFile(user), 'utf8').trim() }, ...options,
+  });
+  session.beforeClose.push(() => page.getByText('Storing\u2026').waitFor({ state: 'detached' }));
+  return page;
+}
+
+function openAs(session, user, where, options) {
+  dfs('-rm', '-r', '-f', '-skipTrash', `/user/${user}/.console/tabs`);
+  return reopenAs(session, user, where, options);
+}
+
+const stored = (page) => page.getByText('Stored', { exact: true }).waitFor();
+
+async function nameAndConfirm(page, name, verb) {
+  await page.getByRole('dialog').getByRole('textbox', { name: 'Name' }).fill(name);
+  await page.getByRole('dialog').getByRole('button', { name: verb }).click();
+  await answered(page);
+}
 
 const editorText = (page) => page.evaluate(() => document.querySelector('.CodeMirror').CodeMirror.getValue());
 
@@ -43,9 +61,10 @@ async function ended(page) {
   return state;
 }
 
+// Runs all of a new script, or without one the selection or the statement at the cursor.
 async function run(page, script) {
   if (script !== undefined) await write(page, script);
-  await page.keyboard.press('Control+Enter');
+  await page.keyboard.press(script === undefined ? 'Control+Enter' : 'Control+Shift+Enter');
   return ended(page);
 }
 
@@ -58,7 +77,7 @@ async function showTab(page, name) {
 async function gridRows(page, name = 'Result') {
   const grid = page.getByRole('grid', { name });
   await grid.getByRole('gridcell').first().waitFor();
-  return grid.evaluate((element) => [...element.querySelectorAll('[role=row]:not(.head)')].map((row) => (
+  return grid.evaluate((element) => [...element.querySelectorAll('.tabulator-row')].map((row) => (
     [...row.querySelectorAll('[role=gridcell]')].map((cell) => (cell.querySelector('.null') ? null : cell.textContent)))));
 }
 
@@ -87,4 +106,7 @@ async function downloadedCsv(page) {
 const treeItem = (page, name) => page.getByRole('treeitem', { name, exact: true });
 const alertText = (page) => page.getByRole('alert').first().textContent();
 
-module.exports = { alertText, chartOf, downloadedCsv, dropFile, editorText, ended, gridRows, openAs, run, showTab, sqlAs, treeItem, write };
+module.exports = {
+  alertText, chartOf, downloadedCsv, dropFile, editorText, ended, gridRows, nameAndConfirm, openAs, reopenAs, run, showTab, sqlAs, stored,
+  treeItem, write,
+};

@@ -3,6 +3,8 @@
 const { runAll } = require('./harness.js');
 require('./sql_catalog_test.js');
 require('./sql_editor_test.js');
+require('./sql_tabs_test.js');
+require('./sql_grid_test.js');
 require('./sql_chart_test.js');
 require('./sql_profile_test.js');
 require('./sql_readers_test.js');

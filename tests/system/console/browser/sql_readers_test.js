@@ -2,7 +2,7 @@
 'use strict';
 const assert = require('node:assert/strict');
 const { answered, assertAccessible, settled, test } = require('./harness.js');
-const { dropFile, editorText, ended, openAs, run, showTab, sqlAs, treeItem } = require('./sql_harness.js');
+const { dropFile, editorText, ended, gridRows, nameAndConfirm, openAs, run, showTab, sqlAs, treeItem } = require('./sql_harness.js');
 
 const hasFocus = (locator) => locator.evaluate((element) => element === document.activeElement);
 
@@ -25,8 +25,9 @@ test('the keyboard alone imports a file, queries it, and reads its rows, chart a
   const field = page.getByRole('textbox', { name: 'SQL' });
   assert.ok(await hasFocus(field));
   await press(page, 'Tab');
-  assert.ok(await hasFocus(page.getByRole('button', { name: 'Run' })), 'Tab leaves the editor');
-  await press(page, 'Shift+Tab', 'Shift+Tab', 'Enter');
+  assert.ok(await hasFocus(page.getByRole('button', { name: 'Run', exact: true })), 'Tab leaves the editor');
+  await tabTo(page, page.getByRole('button', { name: 'Import CSV' }), 'Shift+Tab');
+  await press(page, 'Enter');
   await (await chooser).setFiles({ name: 'typed.csv', mimeType: 'text/csv', buffer: Buffer.from('letter,strokes\nA,3\nL,2\n') });
   await page.getByRole('grid', { name: 'First rows' }).waitFor();
   await press(page, 'Enter');
@@ -46,6 +47,8 @@ test('the keyboard alone imports a file, queries it, and reads its rows, chart a
   await tabTo(page, page.getByRole('grid'));
   await press(page, 'ArrowDown', 'ArrowRight');
   assert.equal(await page.getByRole('gridcell', { selected: true }).textContent(), '2');
+  await press(page, 'Tab');
+  assert.ok(await hasFocus(page.getByRole('region', { name: 'Value of the selected cell' })), 'Tab leaves the grid');
   await tabTo(page, page.getByRole('tab', { name: 'Result' }), 'Shift+Tab');
   await press(page, 'ArrowRight');
   await page.getByRole('img', { name: 'Chart of strokes by letter, 2 rows' }).waitFor();
@@ -70,7 +73,23 @@ for (const [name, options] of [
     await run(page, "BEGIN; -- a comment\nSELECT 'text', 1::integer, missing");
     await check('an error');
     await run(page, 'ROLLBACK;\nSELECT a.note, a.n, nullif(b.n, 3) AS m\nFROM a_table_with_a_name_that_is_too_long_for_a_narrow_screen a JOIN generate_series(1, 5) AS b (n) USING (n)');
-    for (const tab of ['Result', 'Chart', 'Profile', 'Messages', 'History']) {
+    await page.getByRole('button', { name: 'Summary' }).click();
+    await check('a summary');
+    await page.getByRole('button', { name: 'Summary' }).click();
+    await page.getByRole('button', { name: 'Save query' }).click();
+    await check('saving');
+    await nameAndConfirm(page, `A join ${name}`, 'Save');
+    await page.getByRole('button', { name: 'New tab' }).click();
+    await run(page, "SELECT 'week ' || 10 + n / 3 AS week, 'shop ' || n % 3 AS shop, 10 + n * 7 % 23 AS sold\nFROM generate_series(0, 59) AS t (n) ORDER BY n");
+    await page.getByRole('columnheader', { name: 'sold' }).click();
+    await check('many rows');
+    for (const key of ['ArrowDown', 'Shift+ArrowDown', 'Shift+ArrowRight']) await page.getByRole('grid').press(key);
+    await check('a range');
+    await showTab(page, 'Chart');
+    await page.getByLabel('Kind').selectOption('stacked');
+    await check('series');
+    await page.getByRole('button', { name: `A join ${name}`, exact: true }).click();
+    for (const tab of ['Result', 'Chart', 'Profile', 'Messages', 'Saved', 'History']) {
       await showTab(page, tab);
       await check(tab);
     }
@@ -87,5 +106,10 @@ for (const [name, options] of [
     }
     await dropFile(page, 'prices.csv', 'article,price\nbolt,0.25\nnut,\n');
     await check('an import');
+    const file = `/user/ann/${name.replaceAll(' ', '-')}.parquet`;
+    sqlAs('ann', `COPY (SELECT n, md5(n::text) FROM generate_series(1, 200) AS t (n)) TO 'dfs://${file}'`);
+    await page.goto(new URL(`/explorer${file}`, page.url()).href);
+    await gridRows(page, 'Rows of the file');
+    await check('a file');
   });
 }

@@ -3,8 +3,8 @@
 const assert = require('node:assert/strict');
 const http = require('node:http');
 const { consoleUrl } = require('./console_harness.js');
-const { eventually, settled, subnet, test } = require('./harness.js');
-const { alertText, dropFile, editorText, gridRows, openAs, run, showTab, sqlAs } = require('./sql_harness.js');
+const { answered, eventually, settled, subnet, test } = require('./harness.js');
+const { alertText, dropFile, editorText, gridRows, nameAndConfirm, openAs, run, showTab, sqlAs, stored } = require('./sql_harness.js');
 
 const kMarkup = '<img src=x onerror=alert(1)>';
 const quoted = (name) => `"${name.replaceAll('"', '""')}"`;
@@ -27,7 +27,18 @@ test('markup in names, values, comments, errors and file names stays text', asyn
   await page.locator('.CodeMirror').waitFor();
   await run(page);
   assert.deepEqual(await gridRows(page), [[kMarkup, '1']]);
-  for (const tab of ['Result', 'Chart', 'Profile', 'Messages', 'History']) {
+  await page.keyboard.press('Control+s');
+  await nameAndConfirm(page, kMarkup, 'Save');
+  for (const opener of [page.getByRole('grid'), page.getByRole('button', { name: `Close ${kMarkup}` })]) {
+    await opener.press('Enter');
+    assert.ok((await page.getByRole('dialog').textContent()).includes(kMarkup));
+    await check();
+    await page.keyboard.press('Escape');
+    await answered(page);
+  }
+  await page.getByLabel('Filter the rows').fill(kMarkup);
+  await page.getByRole('button', { name: 'Summary' }).click();
+  for (const tab of ['Result', 'Chart', 'Profile', 'Messages', 'History', 'Saved']) {
     await showTab(page, tab);
     await check();
   }
@@ -51,9 +62,14 @@ test('the statement for a table with an odd name reads that table and no other',
   }
 });
 
-test('a page of another site cannot make the browser of a user who is logged in run a statement', async (session) => {
+test('a page of another site cannot make the browser of a user who is logged in run or store a statement', async (session) => {
   const page = await openAs(session, 'ann', '/sql');
   const [request] = await Promise.all([page.waitForRequest(/\/run$/), run(page, 'CREATE TABLE visited (n int)')]);
+  await page.keyboard.press('Control+s');
+  await nameAndConfirm(page, 'Visited', 'Save');
+  await stored(page);
+  const documents = () => page.evaluate(() => Promise.all(['tabs', 'queries'].map(async (name) => [name, (await (await fetch(`/api/sql/${name}`)).json())[name]])));
+  const before = await documents();
   // The other site is given the session's address, which it could not find out.
   const target = request.url(), statement = 'INSERT INTO visited VALUES (1)', body = JSON.stringify({ sql: statement });
   const server = http.createServer((_, response) => response.setHeader('Content-Type', 'text/html').end(`<link rel="icon" href="data:,">
@@ -64,16 +80,23 @@ test('a page of another site cannot make the browser of a user who is logged in 
     const visit = () => other.goto(`http://${subnet}.200:${server.address().port}/`);
     const statusOf = async (send) => (await Promise.all([other.waitForResponse(target), send()]))[0].status();
     await visit();
-    const fetched = (options) => other.evaluate(([url, init]) => fetch(url, init).then(({ type }) => type, () => 'refused'),
-      [target, { method: 'POST', credentials: 'include', body, ...options }]);
+    const fetched = (options, address = target) => other.evaluate(([url, init]) => fetch(url, init).then(({ type }) => type, () => 'refused'),
+      [address, { method: 'POST', credentials: 'include', body, ...options }]);
     assert.equal(await fetched({ headers: { 'Content-Type': 'application/json' } }), 'refused');
     await fetched({ mode: 'no-cors' });
+    for (const [collection, [{ id, ...fields }]] of before) {
+      const replaces = [fields.revision];
+      for (const [action, sent] of [['save', { ...fields, sql: statement, replaces }], ['delete', { replaces }]]) {
+        await fetched({ mode: 'no-cors', body: JSON.stringify(sent) }, `${consoleUrl}/api/sql/${collection}/${id}/${action}`);
+      }
+    }
+    assert.deepEqual(await documents(), before);
     assert.equal(await statusOf(() => other.getByRole('button').click()), 403);
     await visit();
     const query = new URLSearchParams({ sql: statement, run: 1 });
     await other.evaluate((url) => { location.href = url; }, `${consoleUrl}/sql?${query}#${query}`);
     await other.locator('.CodeMirror').waitFor();
-    assert.equal(await editorText(other), '');
+    assert.equal(await editorText(other), 'CREATE TABLE visited (n int)');
   } finally {
     server.close();
   }
