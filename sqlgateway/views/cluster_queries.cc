@@ -19,7 +19,7 @@ Result<std::unique_ptr<engine::Rows>> RunViewQueryAsJob(const ClusterQueries& cl
   TUSK_ASSIGN(const auto client, JobClientOf(cluster.config, context.catalog.shared_files()));
   TUSK_ASSIGN(jobs::BatchOptions options, jobs::OptionsForCluster(cluster.config, *client));
   options.macros = dialect::FunctionsSql();
-  options.folder = context.catalog.FolderOf(".query-" + std::to_string(SecureRandom64()));
+  options.folder = context.catalog.warehouse() + "/.query-" + std::to_string(SecureRandom64());
   options.time_zone = time_zone;
   options.files = files;
   options.is_stopped = cluster.is_stopped;

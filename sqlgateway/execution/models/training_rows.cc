@@ -55,7 +55,7 @@ class RowsInFiles final : public TrainingRows {
  public:
   // If the worker is killed, VACUUM deletes a directory of this name as it does those of temporary tables.
   RowsInFiles(warehouse::Context& context, const TrainingHost& host)
-      : context_(context), host_(host), folder_(context.catalog.FolderOf(".temporary-training-" + context.id)) {}
+      : context_(context), host_(host), folder_(context.catalog.warehouse() + "/.temporary-training-" + context.id) {}
   ~RowsInFiles() override { (void)context_.catalog.files().Delete(folder_, true, dfs::Trash::kSkip).ok(); }
   RowsInFiles(const RowsInFiles&) = delete;
 

@@ -57,7 +57,7 @@ Result<jobs::BatchOptions> Stages::OptionsOf(const Work& work) {
   TUSK_ASSIGN(jobs::BatchOptions options, jobs::OptionsForCluster(config_, *client_));
   options.parameters.assign(work.parameters.begin(), work.parameters.end());
   options.macros = dialect::FunctionsSql();
-  options.folder = work.catalog.FolderOf(".query-" + work.id);
+  options.folder = work.catalog.warehouse() + "/.query-" + work.id;
   options.time_zone = SessionTime(work.state);
   options.queue = SettingOf(work.state, "tusk.queue").value_or("");
   options.is_stopped = [this] { return control_.stop() != Stop::kNone; };

@@ -190,6 +190,9 @@ def test_views_run_on_the_cluster(cluster: LocalCluster, client: Client, chance:
     assert len(hosts) > 1, hosts
     for turn in range(3):
         client.run("; ".join([played.rows.insert("orders"), played.rows.insert("clicks"), *(played.rows.change() for _ in range(2 * turn))]))
+        if turn == 0:
+            wait_until(lambda: "query-" in cluster.tusk("dfs", "-ls", "/user/tusk/warehouse"), "the directory of a job")
+            assert not client.run("SELECT nspname FROM pg_namespace WHERE nspname ~ 'query'")
         if turn == 1:
             cluster.kill(hosts[0])
         played.record()
