@@ -137,8 +137,9 @@ Result<StepPlan> PlanChanges(ViewQueries& queries, QueryShape& shape, const std:
   }
   TUSK_TRY(FindJoinKeys(queries, &plan));
   if (shape.full_joins() > 0) {
-    if (shape.full_joins() > 1 || !plan.is_full_join || plan.occurrences.size() != 2 || !plan.nullable.empty())
-      return CannotMaintain("its FULL JOIN has no equality of bare columns, or is not alone in a subquery with two relations");
+    if (shape.full_joins() > 1 || plan.occurrences.size() != 2 || !plan.nullable.empty())
+      return CannotMaintain("the SELECT with its FULL JOIN does not read exactly two tables, one on each side");
+    if (!plan.is_full_join) return CannotMaintain("its FULL JOIN has no ON or USING that equates bare columns of the same type");
     plan.nullable = {0, 1};
   }
   if (plan.keyed) TUSK_TRY(DescribeState(queries, plan.rows, &*plan.keyed));
