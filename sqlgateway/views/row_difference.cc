@@ -15,6 +15,15 @@ namespace {
 
 constexpr const char* kViewOperation = "STREAMING UPDATE";
 
+// 0 and -0 are equal, but a row with one is not a copy of a row with the other.
+std::vector<std::string> SignsOfFloats(const tables::Metadata& table) {
+  std::vector<std::string> signs;
+  for (const tables::Field& field : table.fields) {
+    if (field.type == "float" || field.type == "double") signs.push_back(FormatSql("signbit({})", SqlName(field.name)));
+  }
+  return signs;
+}
+
 // Returns a FROM item with the places of as many stored copies of each row as the change removes.
 Result<std::string> PlacesOfRows(ViewQueries& queries, RowLookup& lookup, const warehouse::Target& table,
                                  const NetChange& change) {
@@ -24,6 +33,7 @@ Result<std::string> PlacesOfRows(ViewQueries& queries, RowLookup& lookup, const 
     keys.push_back(
         {column.sql(), FormatSql("CAST({} AS {})", column, RawSql(engine::EngineType(field.type))), field.type.starts_with('{')});
   }
+  for (const std::string& sign : SignsOfFloats(table.snapshot->metadata)) keys.push_back({sign, sign});
   const std::string copies = kCopiesColumn;
   // Numbering the rows would take all of them through one task, so a job tells them apart by their values.
   const std::string number = queries.runner() ? "" : ", row_number() OVER () AS number";
@@ -102,10 +112,12 @@ Result<NetChange> ChangeRowsTo(ViewQueries& queries, RowLookup& lookup, const wa
 Result<NetChange> NetChangeOf(ViewQueries& queries, const tables::Metadata& table, const std::string& added,
                               const std::string& removed) {
   const std::string columns = warehouse::ColumnList(table), copies = kCopiesColumn;
+  std::string groups = columns;
+  for (const std::string& sign : SignsOfFloats(table)) groups += ", " + sign;
   TUSK_ASSIGN(const KeptRows kept,
               queries.Store("SELECT * FROM (SELECT " + columns + ", CAST(sum(" + copies + ") AS BIGINT) AS " + copies +
                             " FROM (SELECT " + columns + ", 1 AS " + copies + " FROM " + added + " UNION ALL SELECT " + columns +
-                            ", -1 FROM " + removed + ") GROUP BY " + columns + ") WHERE " + copies + " <> 0"));
+                            ", -1 FROM " + removed + ") GROUP BY " + groups + ") WHERE " + copies + " <> 0"));
   NetChange change{.counted = kept.from, .bytes = kept.bytes};
   TUSK_ASSIGN(const std::vector<uint64_t> counts, queries.Numbers("max(greatest(" + copies + ", 0)), max(greatest(-" + copies +
                                                                       ", 0)), sum(greatest(-" + copies + ", 0))",

@@ -36,10 +36,12 @@ std::string ComparedType(const types::Type& a, const types::Type& b) {
 
 std::string ProbeColumn(size_t index) { return "p" + std::to_string(index); }
 
-// A key's expression begins with a column, or with CAST( and a column.
+// A key's expression begins with a column, or with one of these calls and a column.
 std::string WithAlias(const std::string& value) {
-  constexpr std::string_view kCast = "CAST(";
-  return value.starts_with(kCast) ? "CAST(a." + value.substr(kCast.size()) : "a." + value;
+  for (const std::string_view call : {"CAST(", "signbit("}) {
+    if (value.starts_with(call)) return std::string(value).insert(call.size(), "a.");
+  }
+  return "a." + value;
 }
 
 std::string IndexedColumns(const Target& table, const std::string& hash, uint64_t number) {

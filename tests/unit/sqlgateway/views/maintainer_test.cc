@@ -142,6 +142,14 @@ TEST_P(MaintainerTest, FollowsBothSidesOfAFullJoinWithoutRecomputing) {
   EXPECT_EQ(maintainer_->position().recomputations, 1);
 }
 
+TEST_P(MaintainerTest, TellsZeroFromMinusZero) {
+  tables_.Do("CREATE TABLE readings (id int, f float8); INSERT INTO readings VALUES (1, '-0'), (2, '-0'), (3, 'NaN'), (4, 0)");
+  Create("SELECT f FROM readings");
+  const std::string counts = "count(*) FILTER (WHERE f::text = '-0'), count(*)";
+  EXPECT_EQ(After("UPDATE readings SET f = 0 WHERE id IN (1, 3)", counts), Lines{"1|4"});
+  EXPECT_EQ(After("UPDATE readings SET f = -f", counts), Lines{"3|4"});
+}
+
 TEST_P(MaintainerTest, RoundsAQuotientThatHasPassedThroughItsState) {
   Create("SELECT max(total) FROM (SELECT sum(amount / 3.0) AS total FROM sales GROUP BY shop) AS totals");
   EXPECT_EQ(After(Sale(1, 1)), Lines{"0.33333333333333333"});
