@@ -263,8 +263,9 @@ class DuckEngine final : public Engine {
          {std::string("SET integer_division = true"), std::string("SET default_null_order = 'nulls_last_on_asc_first_on_desc'"),
           std::string("SET ieee_floating_point_ops = false"),
           // The first makes sums and counts of averages, which have other types then. The second lets a CSV reader skip the
-          // declared type of a column that is cast back to text, so that COPY would store a malformed uuid or time.
-          std::string("SET disabled_optimizers = 'aggregate_function_rewriter,type_pushdown'"),
+          // declared type of a column that is cast back to text, so that COPY would store a malformed uuid or time. The third
+          // passes rows through sort keys, which turn -0 into 0.
+          std::string("SET disabled_optimizers = 'aggregate_function_rewriter,type_pushdown,top_n_window_elimination'"),
           std::string("SET enable_progress_bar = true"), std::string("SET enable_progress_bar_print = false")}) {
       const auto result = connection.Query(sql);
       if (result->HasError()) return ToStatus(ToSqlError(result->GetErrorObject()));

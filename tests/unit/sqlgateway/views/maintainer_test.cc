@@ -150,6 +150,12 @@ TEST_P(MaintainerTest, TellsZeroFromMinusZero) {
   EXPECT_EQ(After("UPDATE readings SET f = -f", counts), Lines{"3|4"});
 }
 
+TEST_P(MaintainerTest, KeepsMinusZeroAmongTheFirstRows) {
+  tables_.Do("CREATE TABLE readings (id int, f float8)");
+  Create("SELECT * FROM readings ORDER BY id LIMIT 5");
+  EXPECT_EQ(After("INSERT INTO readings VALUES (1, 0), (2, '-0')", "id, f::text"), (Lines{"1|0", "2|-0"}));
+}
+
 TEST_P(MaintainerTest, RoundsAQuotientThatHasPassedThroughItsState) {
   Create("SELECT max(total) FROM (SELECT sum(amount / 3.0) AS total FROM sales GROUP BY shop) AS totals");
   EXPECT_EQ(After(Sale(1, 1)), Lines{"0.33333333333333333"});
