@@ -195,6 +195,7 @@ void AddNumericFunctions(duckdb::DatabaseInstance& database) {
   add("add", 2, [](NumericArguments x) -> NumericResult { return types::Add(x[0], x[1]); });
   add("subtract", 2, [](NumericArguments x) -> NumericResult { return types::Subtract(x[0], x[1]); });
   add("multiply", 2, ProductOfNumerics);
+  add("strict_multiply", 2, [](NumericArguments x) -> NumericResult { return types::Multiply(x[0], x[1]); });
   functions.Add("tusk_numeric_scaled", {StoredNumeric(), LogicalType::SMALLINT}, numeric,
                 [](duckdb::DataChunk& in, duckdb::ExpressionState&, duckdb::Vector& out) { MapNumerics(in, out, PadToScale); },
                 {.may_fail = false});

@@ -105,8 +105,9 @@ NumericExpression RewriteSumOrDifference(NumericRewrite& call) {
   return NarrowIfConstant(call.context, CallWithOperands(call, name));
 }
 
+template <bool kGuessesQuotients>
 NumericExpression RewriteProduct(NumericRewrite& call) {
-  const char* name = "tusk_numeric_multiply";
+  const char* name = kGuessesQuotients ? "tusk_numeric_multiply" : "tusk_numeric_strict_multiply";
   if (AreFixedOperands(call) && !(call.children[0]->IsFoldable() && call.children[1]->IsFoldable())) {
     const LogicalType &left = TypeOfOperand(call, 0), &right = TypeOfOperand(call, 1);
     const int whole_digits = WholeDigitsOf(left) + WholeDigitsOf(right);
@@ -186,7 +187,8 @@ void AddNumericOperators(duckdb::DatabaseInstance& database) {
   add("tusk_summand", 2, RewriteSummand);
   add("tusk_plus", 2, RewriteSumOrDifference<true>);
   add("tusk_minus", 2, RewriteSumOrDifference<false>);
-  add("tusk_times", 2, RewriteProduct);
+  add("tusk_times", 2, RewriteProduct<true>);
+  add("tusk_strict_times", 2, RewriteProduct<false>);
   add("tusk_negate", 1, RewriteNegation);
   ScalarFunctions(database).Add("tusk_decimal_multiply", {LogicalType::ANY, LogicalType::ANY}, LogicalTypeId::DECIMAL,
                                 MultiplyDecimals, {.resolve = ResolveWideProduct});

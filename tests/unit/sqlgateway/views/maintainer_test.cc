@@ -163,10 +163,11 @@ TEST_P(MaintainerTest, RoundsAQuotientThatHasPassedThroughItsState) {
 }
 
 TEST_P(MaintainerTest, FailsRatherThanRoundAnExactNumeric) {
-  for (const std::string function : {"sum", "abs"}) {
-    Create("SELECT " + function + "(amount * 0.0000000001 * 0.0000000001) FROM sales");
+  for (const std::string value : {"sum(amount * 0.0000000001 * 0.0000000001)", "amount * 0.0000000001 * 0.0000000001",
+                                  "trim_scale(amount + 0.123456789012) * 0.123456789012"}) {
+    Create("SELECT " + value + " AS n FROM sales");
     tables_.Do(Sale(1, 1));
-    EXPECT_THAT(ToPlainStatus(maintainer_->Step().status()).message(), ::testing::HasSubstr("does not fit")) << function;
+    EXPECT_THAT(ToPlainStatus(maintainer_->Step().status()).message(), ::testing::HasSubstr("does not fit")) << value;
     tables_.Do("DROP MATERIALIZED VIEW v; DELETE FROM sales");
   }
 }
