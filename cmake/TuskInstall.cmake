@@ -10,7 +10,7 @@ set(tusk_package_dir ${CMAKE_INSTALL_LIBDIR}/cmake/Tusk)
 
 # The public headers, and what they include; tests/system/install/libraries/run compiles each alone.
 set(tusk_headers
-  common/base/byte_codec.h common/base/clock.h common/base/errno_code.h common/base/json_text.h common/base/result.h common/base/status.h common/base/strong_id.h common/base/try.h common/base/units.h common/base/utf8.h
+  common/base/byte_codec.h common/base/clock.h common/base/errno_code.h common/base/json_text.h common/base/lineage_item.h common/base/result.h common/base/status.h common/base/strong_id.h common/base/try.h common/base/units.h common/base/utf8.h
   common/avro/datum.h common/avro/datum_json.h common/avro/schema.h
   common/compress/decoder.h common/compress/encoder.h common/compress/format.h
   common/config/config.h common/config/setting.h

@@ -83,6 +83,7 @@ tusk_library(mapreduce_datastream
     distributed/mesh.cc
     distributed/worker.cc
     program/status_server.cc
+    program/lineage.cc
     program/main.cc
     program/serve.cc
     program/stream_program.cc

@@ -20,6 +20,7 @@
 #include <utility>
 #include <vector>
 
+#include "common/base/lineage_item.h"
 #include "common/base/status.h"
 #include "mapreduce/datastream/cold_state.h"
 #include "mapreduce/datastream/key_group.h"
@@ -196,6 +197,7 @@ class Graph {
   std::vector<Split> splits;
   uint32_t split = 0;
   uint32_t sources = 0;
+  std::vector<LineageItem> reads;
   // The bits of the sources whose records get event times from WithTimestamps.
   uint64_t timed_sources = 0;
   // A source adds the records that it had to pass over, such as those that Kafka deleted before they were read.

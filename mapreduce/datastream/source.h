@@ -59,6 +59,8 @@ class SplitList {
   virtual Result<std::vector<SplitName>> Splits() = 0;
   // A split as people know it.
   virtual std::string PlaceOf(const std::string& split) const { return split; }
+  // What it reads, for the console's graph.
+  virtual std::vector<LineageItem> ReadDatasets() const { return {}; }
   // Why nothing can be read at present, if it is known: `tusk stream why-stuck` says so.
   virtual std::string Outage() const { return {}; }
   // No further splits will come: when all have ended, so has the stream.

@@ -112,6 +112,7 @@ class TableSource final : public stream::Source<Row> {
   // Not by the table's name, which may change under a stream that is stopped.
   Result<std::vector<stream::SplitName>> Splits() override { return std::vector<stream::SplitName>{{"rows", 0}}; }
   std::string PlaceOf(const std::string&) const override { return table_.name; }
+  std::vector<LineageItem> ReadDatasets() const override { return {{"table", table_.name}}; }
   bool reads_in_groups() const override { return true; }
   Result<std::unique_ptr<stream::SplitReader<Row>>> Open(const std::string&, const std::string& position) override {
     TUSK_ASSIGN(auto follower, TableFollower::Open(table_, position, tusk::Clock::System()));
@@ -156,6 +157,7 @@ class ExternalTableSource final : public stream::Source<Row> {
 // Delivers the rows of each file of an external table once, when the file has been closed, and keeps watching for new files.
 template <TableRow Row>
 std::shared_ptr<ExternalTableSource<Row>> RowsOfFiles(stream::Environment& env, std::string table) {
+  env.graph().reads.push_back({"table", table});
   return std::make_shared<ExternalTableSource<Row>>(table_stream_internal::FollowFiles(env, std::move(table), FieldsOf<Row>()));
 }
 

@@ -93,6 +93,8 @@ class TableChangeSource final : public stream::Source<TableChange> {
     }
   }
 
+  std::vector<LineageItem> ReadDatasets() const override { return {{"sorted table", table_}}; }
+
   Result<std::vector<stream::SplitName>> Splits() override {
     std::vector<stream::SplitName> splits;
     for (uint32_t i = 0; i < ranges_.size(); ++i) splits.push_back({NameOf(ranges_[i]), stream::SpreadGroup(i)});

@@ -32,6 +32,7 @@ class AvroFolderSource final : public Source<Record> {
 
   Result<std::vector<SplitName>> Splits() override { return listing_.Splits(); }
   std::string PlaceOf(const std::string& split) const override { return listing_.PlaceOf(split); }
+  std::vector<LineageItem> ReadDatasets() const override { return listing_.ReadDatasets(); }
   bool bounded() const override { return listing_.bounded(); }
   bool Exists(const std::string& split) const override { return listing_.Exists(split); }
   bool discovers_files() const override { return true; }

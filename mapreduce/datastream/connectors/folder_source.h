@@ -41,6 +41,7 @@ class FolderSource final : public Source<std::string_view> {
     const auto file = known_.find(split);
     return file == known_.end() ? split : file->second.path;
   }
+  std::vector<LineageItem> ReadDatasets() const override { return {{"path", folder_}}; }
   bool bounded() const override { return options_.once; }
   bool discovers_files() const override { return true; }
   bool follows_files() const override { return options_.follow; }

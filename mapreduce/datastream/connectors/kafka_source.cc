@@ -24,6 +24,12 @@ class KafkaSource final : public Source<KafkaRecord> {
  public:
   KafkaSource(Graph* graph, KafkaTopics topics) : graph_(*graph), topics_(std::move(topics)) {}
 
+  std::vector<LineageItem> ReadDatasets() const override {
+    std::vector<LineageItem> datasets;
+    for (const std::string& topic : topics_.topics) datasets.push_back({"topic", topic});
+    return datasets;
+  }
+
   Result<std::vector<SplitName>> Splits() override {
     if (client_ == nullptr) {
       TUSK_TRY(Connect(kMinBufferShares));

@@ -26,7 +26,9 @@ class SourceNode final : public AnySource, private Receiver<T> {
   SourceNode(Graph* graph, std::shared_ptr<Source<T>> source, Time idle_after)
       : graph_(*graph),
         source_(std::move(source)),
-        splits_(graph, this, source_.get(), idle_after, [this](Mark mark) { out.Advance(mark); }) {}
+        splits_(graph, this, source_.get(), idle_after, [this](Mark mark) { out.Advance(mark); }) {
+    for (LineageItem& dataset : source_->ReadDatasets()) graph->reads.push_back(std::move(dataset));
+  }
   Emitter<T> out;
   uint64_t bit() const { return splits_.bit(); }
 

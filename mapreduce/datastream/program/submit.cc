@@ -22,6 +22,7 @@
 #include "mapreduce/datastream/checkpoint/savepoint.h"
 #include "mapreduce/datastream/connectors/program_files.h"
 #include "mapreduce/datastream/connectors/sinks.h"
+#include "mapreduce/datastream/program/lineage.h"
 #include "mapreduce/datastream/program/serve.h"
 #include "mapreduce/datastream/program/stream_program.h"
 #include "mapreduce/datastream/runtime/replay_batch.h"
@@ -209,11 +210,12 @@ Status RecordJobOrKill(dfs::FileSystem& files, mr::JobClient& jobs, const Flags&
                 "cannot record " + id + " as the job of " + flags.name + ": " + recorded.message() + "; " + remedy);
 }
 
-Status Submit(const Flags& flags, Arguments arguments, const SentFiles& sent, const std::vector<OperatorName>& operators,
+Status Submit(const Flags& flags, Arguments arguments, const SentFiles& sent, const Graph& graph,
               const std::vector<std::string>& words, const config::Config& config, std::shared_ptr<dfs::FileSystem> files) {
   TUSK_ASSIGN(const auto jobs, mr::JobClient::Connect(config, files));
   TUSK_TRY(CheckNotRunning(*files, *jobs, flags));
-  TUSK_TRY(PrepareState(files, flags, operators));
+  TUSK_TRY(PrepareState(files, flags, OperatorsOf(graph)));
+  TUSK_TRY(ReplaceFile(*files, LineageFile(flags.folder), LineageJson(graph)));
   mr::JobDescription job;
   job.name = "stream " + flags.name;
   job.binary = std::filesystem::read_symlink("/proc/self/exe").string();
@@ -286,7 +288,7 @@ int RunStreamClient(const Define& define, const mr::UsageText& usage, const More
     if (!flags.files_as_sent) {
       TUSK_ASSIGN(sent, SendProgramFiles(*files, config->Get(mr::kStagingDir), needed));
     }
-    return Submit(flags, arguments, sent, operators, words, *config, files);
+    return Submit(flags, arguments, sent, task->graph(), words, *config, files);
   };
   const Status status = run();
   return status.ok() ? exit_code : cli::Fail(program, status);

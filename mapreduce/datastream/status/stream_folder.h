@@ -5,6 +5,7 @@
 //   page-key          on a secured cluster, the key that the driver's page asks for
 //   job               the id of the job that runs it
 //   program           what it was submitted with (submitted_program.h)
+//   lineage           what it reads and writes
 //   bad-records/      records that were left out (bad_record.h)
 //   savepoints/       unless they are told another folder
 //   orders/stop       made by `tusk stream stop`; whoever may write here may stop the stream
@@ -45,6 +46,7 @@ Result<std::string> StatusUrl(dfs::FileSystem& files, const std::string& folder,
 inline std::string StopOrder(const std::string& folder) { return folder + "/orders/stop"; }
 inline std::string EndMark(const std::string& folder) { return folder + "/orders/ended"; }
 inline std::string JobFile(const std::string& folder) { return folder + "/job"; }
+inline std::string LineageFile(const std::string& folder) { return folder + "/lineage"; }
 inline std::string StreamsOf(const dfs::FileSystem& files) { return files.HomeDirectory() + "/streams"; }
 
 }  // namespace tusk::stream

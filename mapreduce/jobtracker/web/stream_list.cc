@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/base/json_writer.h"
+#include "mapreduce/datastream/status/stream_arguments.h"
 #include "mapreduce/datastream/status/why_stuck.h"
 
 namespace tusk::mr::jobtracker {
@@ -29,6 +30,9 @@ std::string StreamListJson(const std::vector<ListedStream>& streams) {
         json.Object([&] {
           const std::string name = one.job.name.substr(one.job.name.starts_with(kJobPrefix) ? kJobPrefix.size() : 0);
           json.Add("id", one.job.id, "name", name, "user", one.job.user, "submitted_ms", one.job.submitted_ms);
+          for (const auto& [key, value] : one.job.arguments) {
+            if (one.status && key == stream::kFolderArgument) json.Add("folder", value);
+          }
           if (!one.status) {
             json.Add("state", "hidden");
           } else if (!one.status->ok()) {

@@ -20,7 +20,8 @@ struct ListedStream {
 };
 
 // Each stream has its job's "id", "user" and "submitted_ms", and a "name". Its "state" is "hidden", "silent", "stuck" or "flowing".
-// All but the first have a "detail". The last two have "records", and "lag_ms" if an active split has a watermark.
+// All but the first have a "folder" and a "detail".
+// The last two have "records", and "lag_ms" if an active split has a watermark.
 std::string StreamListJson(const std::vector<ListedStream>& streams);
 
 }  // namespace tusk::mr::jobtracker
