@@ -15,6 +15,7 @@
 #include "sqlgateway/server/worker/settings.h"
 #include "sqlgateway/server/worker/system/built_in_objects.h"
 #include "sqlgateway/server/worker/system/catalog_registry.h"
+#include "sqlgateway/server/worker/system/lineage_tables.h"
 #include "sqlgateway/server/worker/system/table_listings.h"
 #include "sqlgateway/values/protocol/worker_link.h"
 #include "sqlgateway/values/times/zone_database.h"
@@ -171,6 +172,7 @@ void AddCatalogTables(engine::Engine& engine, catalog::Catalog& catalog, warehou
   AddLabelTable(registry);
   AddContinuousViewTable(registry);
   AddModelList(registry);
+  AddLineageTables(registry);
   AddTableListings(registry);
   remote.AddCatalogTables(registry);
   AddObjectFunctions(registry);

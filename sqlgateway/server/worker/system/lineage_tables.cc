@@ -1,0 +1,126 @@
+#include "sqlgateway/server/worker/system/lineage_tables.h"
+
+#include <algorithm>
+#include <set>
+
+#include "sqlgateway/execution/warehouse/engine_calls.h"
+#include "sqlgateway/execution/warehouse/foreign_tables.h"
+#include "sqlgateway/execution/warehouse/user_objects.h"
+#include "sqlgateway/language/dialect/references.h"
+#include "sqlgateway/language/dialect/system_names.h"
+#include "sqlgateway/storage/tables/log_names.h"
+#include "sqlgateway/storage/tables/log_reader.h"
+
+namespace tusk::sql::worker {
+namespace {
+
+constexpr int64_t kMaxCommitsWithoutChange = 100;
+
+class SourceRows {
+ public:
+  explicit SourceRows(warehouse::NameResolver& names) : names_(names) {}
+  CatalogRows Take() { return std::move(rows_); }
+
+  void AddRelation(const catalog::Relation& reader, const dialect::Name& source) {
+    rows_.push_back(MakeRow(reader.schema, reader.name, source.schema, source.name, engine::Cell()));
+  }
+  void AddLocation(const catalog::Relation& reader, const std::string& location) {
+    rows_.push_back(MakeRow(reader.schema, reader.name, engine::Cell(), engine::Cell(), location));
+  }
+  void AddQuery(const catalog::Relation& view, const std::string& query, const std::string& search_path) {
+    std::set<dialect::Name> sources;
+    for (const dialect::Reference& reference : dialect::ReferencesIn(query)) {
+      dialect::Name name = reference.name;
+      if (reference.kind != dialect::Reference::Kind::kRelation || !dialect::SystemRelation(name.schema, name.name).empty())
+        continue;
+      if (name.name.starts_with("dfs://")) {
+        AddLocation(view, name.name);
+        continue;
+      }
+      if (name.schema.empty()) name.schema = SchemaOf(name, warehouse::PathOfStoredQuery(view, search_path));
+      if (!name.schema.empty()) sources.insert(std::move(name));
+    }
+    for (const dialect::Name& source : sources) AddRelation(view, source);
+  }
+
+ private:
+  std::string SchemaOf(const dialect::Name& name, const std::vector<std::string>& path) {
+    const auto found = warehouse::FindInPath(names_, name, path);
+    return found ? found->schema : "";
+  }
+
+  warehouse::NameResolver& names_;
+  CatalogRows rows_;
+};
+
+// Unlike pg_depend, this reads only the logs of tables that refer to other objects.
+CatalogRows RelationSourceRows(SystemCatalog& catalog, const engine::VirtualScan&) {
+  SourceRows rows(catalog.names());
+  for (const catalog::Relation& relation : catalog.names().All()) {
+    if (relation.Is(catalog::Definition::Kind::kView))
+      rows.AddQuery(relation, relation.definition->text, relation.definition->search_path);
+    if (relation.Is(catalog::Definition::Kind::kFiles) && !warehouse::IsForeignTable(relation))
+      rows.AddLocation(relation, relation.definition->location);
+  }
+  for (const RelationPtr& table : catalog.DependentTables()) {
+    if (!table->query.empty()) rows.AddQuery(table->source, table->query, table->search_path);
+    for (const warehouse::AttachedPartition& partition : table->partitions) rows.AddRelation(table->source, partition.table);
+  }
+  return rows.Take();
+}
+
+// Compaction, VACUUM and ALTER TABLE make a table no fresher.
+std::optional<tables::CommitInfo> LastChangeOfRows(catalog::Catalog& catalog, const catalog::Relation& table) {
+  Result<tables::SnapshotPtr> latest = catalog.Snapshot(table.folder);
+  if (latest.status().code() == Code::kPermissionDenied || latest.status().code() == Code::kNotFound) return std::nullopt;
+  const int64_t newest = warehouse::OrThrow(std::move(latest))->version;
+  for (int64_t version = newest; version >= std::max<int64_t>(newest - kMaxCommitsWithoutChange, 0); --version) {
+    auto read = tables::ReadCommitFile(catalog.files(), table.folder, tables::CommitName(version));
+    // Older entries have passed the log's retention.
+    if (read.status().code() == Code::kNotFound) break;
+    const tables::CommitEntry commit = warehouse::OrThrow(std::move(read));
+    if (version == 0 || commit.info.operation == "REFRESH" || std::ranges::any_of(commit.added, &tables::Addition::data_change) ||
+        std::ranges::any_of(commit.removed, &tables::Removal::data_change))
+      return commit.info;
+  }
+  return std::nullopt;
+}
+
+std::vector<RelationPtr> RelationsNamedByScan(SystemCatalog& catalog, const engine::VirtualScan& scan) {
+  const engine::VirtualScan::Values* const schemas = scan.ValuesOf("schema_name");
+  const engine::VirtualScan::Values* const names = scan.ValuesOf("name");
+  if (schemas == nullptr || names == nullptr) return catalog.Relations();
+  std::vector<RelationPtr> relations;
+  for (const std::string& schema : *schemas) {
+    for (const std::string& name : *names) {
+      if (RelationPtr found = schema.empty() ? nullptr : catalog.Find({schema, name})) relations.push_back(std::move(found));
+    }
+  }
+  return relations;
+}
+
+CatalogRows RelationChangeRows(SystemCatalog& catalog, const engine::VirtualScan& scan) {
+  CatalogRows rows;
+  for (const RelationPtr& described : RelationsNamedByScan(catalog, scan)) {
+    const catalog::Relation& relation = described->source;
+    const auto change = relation.is_table() ? LastChangeOfRows(catalog.catalog(), relation) : std::nullopt;
+    const tables::CommitInfo info = change.value_or(tables::CommitInfo());
+    const int64_t time_ms = info.in_commit_ms.value_or(info.time_ms);
+    rows.push_back(MakeRow(relation.schema, relation.name, described->kind, time_ms == 0 ? std::nullopt : std::optional(time_ms),
+                           UnlessEmpty(info.operation), UnlessEmpty(info.user)));
+  }
+  return rows;
+}
+
+}  // namespace
+
+void AddLineageTables(CatalogRegistry& registry) {
+  registry.AddTable("tusk_relation_sources",
+                    "schema_name VARCHAR, name VARCHAR, source_schema VARCHAR, source_name VARCHAR, source_location VARCHAR", {},
+                    RelationSourceRows);
+  registry.AddTable("tusk_relation_changes",
+                    "schema_name VARCHAR, name VARCHAR, kind VARCHAR, time_ms BIGINT, operation VARCHAR, user_name VARCHAR",
+                    {"schema_name", "name"}, RelationChangeRows);
+}
+
+}  // namespace tusk::sql::worker
