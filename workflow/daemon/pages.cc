@@ -5,6 +5,7 @@
 
 #include "common/base/try.h"
 #include "common/net/wire_security.h"
+#include "workflow/page/lineage_json.h"
 #include "workflow/page/pages.h"
 
 namespace tusk::flow {
@@ -47,6 +48,16 @@ void AddSchedulerPages(http::HttpServer& server, observe::Metrics& metrics, Flow
   };
   http::AddDaemonPages(server, {.title = "Scheduler", .metrics = &metrics, .ready = ready, .status_json = status});
   http::AddPageFiles(server, FlowPageFiles());
+  server.Route("GET", "/lineage.json", [&parts, &master, &access](const http::Request& request) {
+    const std::string viewer = access.ViewerOf(request.user).is_administrator ? "" : request.user;
+    const int64_t now_ms = Clock::System().WallMillis();
+    const auto conditions = parts.loop.CallBlocking([&] {
+      const auto leadership = master.leadership();
+      return leadership ? std::optional(ConditionsOfFlows(leadership->scheduler(), viewer, now_ms)) : std::nullopt;
+    });
+    if (conditions) return http::Response::Json(LineageJson(*conditions, now_ms));
+    return parts.loop.CallBlocking([&] { return RedirectToLeader(parts.group.status(), request); });
+  });
   server.Route("GET", "/", [](const http::Request& request) {
     return request.path == "/" ? RedirectTo("/flows")
                                : http::Response::Error(404, "there is no page " + request.path + "; see /flows");

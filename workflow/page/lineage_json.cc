@@ -1,0 +1,66 @@
+#include "workflow/page/lineage_json.h"
+
+#include <algorithm>
+
+#include "common/base/json_writer.h"
+#include "workflow/core/explain.h"
+#include "workflow/page/flow_overview.h"
+#include "workflow/plan/flow_lineage.h"
+
+namespace tusk::flow {
+namespace {
+
+// The newest run that has ended decides, however long ago that was: until another one succeeds, the flow's tables stay old.
+std::string_view StateForLineage(const FlowRecord& record, const FlowOverview& overview) {
+  if (overview.state == "unreadable" || overview.state == "paused") return overview.state;
+  const auto newest = std::find_if(record.runs.rbegin(), record.runs.rend(), [](const auto& entry) {
+    return HasEnded(entry.second.state) && entry.second.state != RunState::kSkipped;
+  });
+  if (newest != record.runs.rend() && newest->second.state != RunState::kSucceeded)
+    return newest->second.state == RunState::kKilled ? "killed" : "failed";
+  if (overview.late > 0) return "late";
+  for (const RunState state : {RunState::kRunning, RunState::kWaiting}) {
+    if (overview.runs[static_cast<size_t>(state)] > 0) return NameOf(state);
+  }
+  return overview.state;
+}
+
+}  // namespace
+
+FlowConditions ConditionsOfFlows(const Scheduler& scheduler, const std::string& viewer, int64_t now_ms) {
+  FlowConditions conditions;
+  for (const auto& [name, record] : scheduler.state().flows) {
+    const FlowOverview overview = OverviewOf(scheduler, name, record, now_ms);
+    if (record.temporary && overview.state == "ended") continue;
+    if (!viewer.empty() && record.owner != viewer) {
+      ++conditions.hidden;
+      continue;
+    }
+    FlowCondition condition{name, record.owner, overview.flow, std::string(StateForLineage(record, overview)),
+                            Explain(scheduler, name, std::nullopt, now_ms).value()};
+    for (const auto& [time_s, run] : record.runs) {
+      if (run.state == RunState::kSucceeded) condition.succeeded_ms = std::max(condition.succeeded_ms, run.ended_ms);
+    }
+    conditions.flows.push_back(std::move(condition));
+  }
+  return conditions;
+}
+
+std::string LineageJson(const FlowConditions& conditions, int64_t now_ms) {
+  return JsonObject([&](JsonWriter& json) {
+    const auto add = [&](const LineageItem& dataset) { json.Object("kind", dataset.kind, "name", dataset.name); };
+    json.Add("hidden", conditions.hidden);
+    json.Array("flows", conditions.flows, [&](const FlowCondition& one) {
+      const FlowLineage lineage = one.flow ? LineageOf(*one.flow, one.owner, now_ms) : FlowLineage();
+      json.Object([&] {
+        json.Add("name", one.name, "owner", one.owner, "state", one.state, "why", one.why);
+        json.AddUnlessEmpty("succeeded_ms", one.succeeded_ms);
+        json.Array("reads", lineage.reads, add);
+        json.Array("writes", lineage.writes, add);
+        json.Array("opaque_steps", lineage.opaque_steps);
+      });
+    });
+  });
+}
+
+}  // namespace tusk::flow

@@ -1,0 +1,33 @@
+// /lineage.json: each flow's data and condition, for the console's graph.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "workflow/core/scheduler.h"
+
+namespace tusk::flow {
+
+struct FlowCondition {
+  std::string name{}, owner{};
+  FlowPtr flow{};
+  // "unreadable", "paused", "failed", "killed", "late", "running", "waiting", "ended" or "active".
+  std::string state{};
+  // The text of `tusk flow why`.
+  std::string why{};
+  int64_t succeeded_ms = 0;
+};
+
+struct FlowConditions {
+  std::vector<FlowCondition> flows{};
+  // The number of other users' flows.
+  uint64_t hidden = 0;
+};
+
+// `viewer` is as in ServeFlows. Files that were run once are left out. Thread: the Scheduler's.
+FlowConditions ConditionsOfFlows(const Scheduler& scheduler, const std::string& viewer, int64_t now_ms);
+// This scans all scripts. Thread: any.
+std::string LineageJson(const FlowConditions& conditions, int64_t now_ms);
+
+}  // namespace tusk::flow
