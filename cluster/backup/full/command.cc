@@ -6,6 +6,7 @@
 
 #include "cluster/backup/full/create.h"
 #include "cluster/backup/full/expiry.h"
+#include "cluster/backup/full/listing.h"
 #include "cluster/backup/full/restore.h"
 #include "cluster/backup/full/transfer_job.h"
 #include "common/base/clock.h"
@@ -20,20 +21,13 @@ namespace tusk::cluster::backup {
 namespace {
 
 Status ListBackups(const Context& context) {
-  TUSK_ASSIGN(const std::vector<Backup> backups, context.repository.List());
-  if (backups.empty()) return NotFound(context.flags.repository + " has no backups");
+  TUSK_ASSIGN(const std::vector<ListedBackup> backups, ListRepository(context.repository, context.flags.repository));
   JsonLines json(context.flags.json ? &std::cout : nullptr);
-  for (const Backup& backup : backups) {
-    if (backup.state == Backup::State::kExpired) continue;
-    const Result<std::string> summary =
-        backup.state == Backup::State::kComplete ? context.repository.Read(backup, kSummaryObject) : Corruption("");
-    if (summary.status().code() != Code::kCorruption) TUSK_TRY(summary.status());
-    const std::string state = backup.state == Backup::State::kUnfinished ? "unfinished" : summary.ok() ? "complete" : "damaged";
-    const std::string text = summary.ok() ? *summary : "";
+  for (const auto& [id, state, summary] : backups) {
     if (json) {
-      json.Next().Object("id", IdText(backup.id), "begun_ms", backup.id, "state", state, "summary", text);
+      json.Next().Object("id", IdText(id), "begun_ms", id, "state", state, "summary", summary);
     } else {
-      std::printf("%s  %-10s  %s\n", IdText(backup.id).c_str(), state.c_str(), text.c_str());
+      std::printf("%s  %-10s  %s\n", IdText(id).c_str(), state.c_str(), summary.c_str());
     }
   }
   return OkStatus();

@@ -27,9 +27,12 @@ inline constexpr config::Setting<config::Bytes> kConsoleMaxDownload{
     "The largest result that the SQL editor keeps for downloading. All results together can take four times as much in TMPDIR."};
 inline constexpr config::Setting<config::Bytes> kConsoleMaxUpload{"console.max_upload", 1ull << 30,
                                                                   "The largest file from which the console makes a table."};
+inline constexpr config::Setting<std::string> kConsoleBackupRepositories{
+    "console.backup_repositories", "",
+    "The repositories of `tusk backups` that the console lists for administrators, with commas."};
 
 inline constexpr const config::SettingInfo* kConsoleSettings[] = {
     &kConsoleAddress,     &kConsoleHostNames,   &kConsoleDefaultUser, &kConsoleSampleInterval,
-    &kConsoleIdleTimeout, &kConsoleMaxDownload, &kConsoleMaxUpload};
+    &kConsoleIdleTimeout, &kConsoleMaxDownload, &kConsoleMaxUpload,   &kConsoleBackupRepositories};
 
 }  // namespace tusk::console

@@ -1,0 +1,23 @@
+// The backups of a repository, as `tusk backups list` and the console show them.
+//
+// Errors: kNotFound if it has none. Thread: any; calls block.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "cluster/backup/full/repository.h"
+
+namespace tusk::cluster::backup {
+
+struct ListedBackup {
+  BackupId id = 0;
+  // "complete", "unfinished" or "damaged".
+  std::string state{};
+  std::string summary{};
+};
+
+// The oldest comes first. `name` is the repository as the user has written it.
+Result<std::vector<ListedBackup>> ListRepository(Repository& repository, const std::string& name);
+
+}  // namespace tusk::cluster::backup
