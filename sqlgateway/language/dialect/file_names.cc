@@ -14,6 +14,8 @@ std::string_view FileOfPlaceholder(const std::vector<std::string>& files, std::s
 }
 
 bool ReplaceFileName(std::string* text, size_t position, std::vector<std::string>* files) {
+  constexpr size_t kMaxFiles = 100;  // each is another run of the parser
+  if (files->size() == kMaxFiles) return false;
   size_t byte = 0;
   for (size_t character = 1; byte < text->size() && character < position; ++character) {
     do ++byte;

@@ -102,7 +102,6 @@ ParsedStatements StatementsOf(const std::shared_ptr<const Source>& source, std::
 ParsedStatements ParsePostgres(std::string_view original, size_t offset, const ValueRows& rows = {}) {
   std::string text(original.substr(0, rows.first_end > 0 ? rows.first_end : original.size()));
   std::vector<std::string> files;
-  constexpr size_t kMaxFiles = 100;  // each is another run of the parser
   std::vector<TextEdit> edits;
   bool has_extensions = false;
   while (true) {
@@ -121,7 +120,7 @@ ParsedStatements ParsePostgres(std::string_view original, size_t offset, const V
       if (!edits.empty()) continue;
     }
     if (files.empty() && RespellWindowCalls(&text)) continue;
-    if (files.size() == kMaxFiles || !ReplaceFileName(&text, error.position, &files)) return parsed.status();
+    if (!ReplaceFileName(&text, error.position, &files)) return parsed.status();
   }
 }
 

@@ -5,11 +5,13 @@
 #include <string_view>
 #include <utility>
 
+#include "sqlgateway/language/dialect/file_names.h"
 #include "sqlgateway/language/dialect/limits.h"
 #include "sqlgateway/language/dialect/query_extensions.h"
 #include "sqlgateway/language/dialect/scanner.h"
 #include "sqlgateway/language/dialect/syntax_tree.h"
 #include "sqlgateway/language/dialect/window_calls.h"
+#include "sqlgateway/values/protocol/sql_error.h"
 
 namespace tusk::sql::dialect {
 namespace {
@@ -195,19 +197,30 @@ class ReferenceFinder {
   std::map<const PgQuery__RangeVar*, RelationUse> uses_;
 };
 
+Result<SyntaxTree> ParseWithFileNames(std::string query, std::vector<std::string>* files) {
+  while (true) {
+    Result<SyntaxTree> tree = ParseExtendedQuery(query);
+    if (tree.ok() || !ReplaceFileName(&query, FromStatus(tree.status()).position, files)) return tree;
+  }
+}
+
 }  // namespace
 
 std::vector<Reference> ReferencesIn(const std::string& query) {
   const Result<size_t> depth = DepthOf(query);
   if (!depth.ok()) return {};
   ReferenceFinder finder(query);
+  std::vector<std::string> files;
   const bool has_run = RunWithStackFor(*depth, [&] {
-    const Result<SyntaxTree> tree = ParseExtendedQuery(query);
+    const Result<SyntaxTree> tree = ParseWithFileNames(query, &files);
     if (!tree.ok()) return;
     for (const PgQuery__RawStmt* statement : tree->statements()) finder.Visit(&statement->base);
   });
   if (!has_run) return {};
   std::vector<Reference> references = finder.Take();
+  for (Reference& reference : references) {
+    if (const std::string_view file = FileOfPlaceholder(files, reference.name.name); !file.empty()) reference.name.name = file;
+  }
   std::ranges::stable_sort(references, {}, &Reference::begin);
   return references;
 }

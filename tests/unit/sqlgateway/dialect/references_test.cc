@@ -31,6 +31,12 @@ TEST(References, KnowWhenAllColumnsAreRead) {
     EXPECT_EQ(ColumnsReadFromT(query), "*") << query;
 }
 
+TEST(References, AreFoundBesideAPath) {
+  const std::string text = "SELECT 1 FROM 'dfs:///a' AS a, t JOIN 'dfs:///b' ON true";
+  const auto replace = [](const Reference& reference) { return std::optional("<" + reference.name.name + ">"); };
+  EXPECT_EQ(ReplaceReferences(text, ReferencesIn(text), replace), "SELECT 1 FROM <dfs:///a> AS a, <t> JOIN <dfs:///b> ON true");
+}
+
 TEST(References, IncludeTheStringThatNamesASequence) {
   const std::string text = "nextval('s'::regclass) + length('s')";
   const auto replace = [](const Reference& reference) {
