@@ -67,7 +67,7 @@ if(TUSK_HAS_SQL)
       pattern_functions.cc
       percentiles.cc
       plan_cache.cc
-      plan_names.cc
+      plan_columns.cc plan_names.cc
       pruning/constant_range.cc
       pruning/file_pruning.cc
       pruning/scaled_filters.cc

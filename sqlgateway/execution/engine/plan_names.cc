@@ -15,7 +15,6 @@
 #include <duckdb/planner/operator/logical_distinct.hpp>
 #include <duckdb/planner/operator/logical_get.hpp>
 #include <map>
-#include <sstream>
 #include <utility>
 #include <vector>
 
@@ -151,20 +150,6 @@ void AddPlanNames(duckdb::DatabaseInstance& database) {
   duckdb::OptimizerExtension extension;
   extension.optimize_function = NamePlan;
   duckdb::OptimizerExtension::Register(duckdb::DBConfig::GetConfig(database), std::move(extension));
-}
-
-std::string NameAggregateInputs(std::string_view lines, std::string_view projections) {
-  std::map<std::string, std::string> names;
-  std::istringstream inputs{std::string(projections)}, entries{std::string(lines)};
-  std::string line, named;
-  for (size_t position = 0; std::getline(inputs, line); ++position) names["#" + std::to_string(position)] = line;
-  while (std::getline(entries, line)) {
-    // The name of an aggregate has its FILTER clause already.
-    line = line.substr(0, line.rfind(" Filter: #"));
-    const auto name = names.find(line);
-    named.append(named.empty() ? "" : "\n").append(name == names.end() ? line : name->second);
-  }
-  return named;
 }
 
 std::string TableNameInPlan(std::string_view location) { return std::string(location.substr(location.rfind('/') + 1)); }

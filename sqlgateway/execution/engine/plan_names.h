@@ -16,10 +16,6 @@ namespace tusk::sql::engine {
 // Names the columns of the queries that are explained or profiled.
 void AddPlanNames(duckdb::DatabaseInstance& database);
 
-// The engine later moves the groups of an aggregation into a projection below it, and refers to them by position again. This takes
-// the "Groups" or "Aggregates" of the one and the "Projections" of the other, with a line for each, and returns the former with names.
-std::string NameAggregateInputs(std::string_view lines, std::string_view projections);
-
 // Returns the name under which a plan shows the table in this directory.
 std::string TableNameInPlan(std::string_view location);
 

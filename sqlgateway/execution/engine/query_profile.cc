@@ -14,6 +14,7 @@
 
 #include "common/text/encoding.h"
 #include "sqlgateway/execution/engine/errors.h"
+#include "sqlgateway/execution/engine/plan_columns.h"
 #include "sqlgateway/execution/engine/plan_names.h"
 
 namespace tusk::sql::engine {
@@ -117,12 +118,18 @@ uint64_t RowsReturnedBy(const ProfilingNode& node) {
   return rows;
 }
 
-std::string ProjectionsBelow(const ProfilingNode& node) {
-  if (node.children.size() != 1) return {};
-  for (const auto& [key, value] : node.children[0]->GetOperatorMetrics().GetExtraInfo()) {
-    if (key == "__projections__") return value;
+boost::json::object ShownDetails(const PlanDetails& details) {
+  boost::json::object shown;
+  for (const auto& name : kShownDetails) {
+    const auto found = details.find(std::string(name));
+    if (found == details.end() || found->second.empty()) continue;
+    const std::string& value = found->second;
+    // The engine adds projections that only put the columns in order, and they may have no names.
+    if (found->first == "Projections" && value.starts_with('#') && value.find_first_not_of("#0123456789\n") == value.npos)
+      continue;
+    shown[name] = text::RepairUtf8(value.substr(0, kMaxDetailBytes)) + (value.size() > kMaxDetailBytes ? "..." : "");
   }
-  return {};
+  return shown;
 }
 
 struct PlanWriter {
@@ -130,6 +137,8 @@ struct PlanWriter {
   const std::set<const ProfilingNode*>* interrupted = nullptr;
   size_t operators = 0;
   bool has_run = false;
+  // Those of the operator that was written last.
+  PlanColumns columns{};
 
   boost::json::object Write(const ProfilingNode& node, size_t depth) {
     const duckdb::OperatorMetrics& metrics = node.GetOperatorMetrics();
@@ -139,19 +148,13 @@ struct PlanWriter {
     ++operators;
     has_run |= metrics.time > 0;
     boost::json::object plan{{"name", OperatorName(metrics.name)}};
-    boost::json::object details;
+    PlanDetails details;
     for (const auto& [key, value] : metrics.GetExtraInfo()) {
       if (key == "__estimated_cardinality__" && value != "0") plan["estimated_rows"] = std::strtoull(value.c_str(), nullptr, 10);
       if (key == "Location" && !value.empty()) plan["table"] = TableNameInPlan(value);
-      const std::string name = key == "__projections__" ? "Projections" : key == "__expression__" ? "Expression" : key;
-      if (value.empty() || std::ranges::count(kShownDetails, name) == 0) continue;
-      // The engine adds projections that only put the columns in order, and they have no names.
-      if (name == "Projections" && value.starts_with('#') && value.find_first_not_of("#0123456789\n") == value.npos) continue;
-      const std::string shown =
-          name == "Groups" || name == "Aggregates" ? NameAggregateInputs(value, ProjectionsBelow(node)) : value;
-      details[name] = text::RepairUtf8(shown.substr(0, kMaxDetailBytes)) + (shown.size() > kMaxDetailBytes ? "..." : "");
+      details[key == "__projections__" ? "Projections" : key == "__expression__" ? "Expression" : key] = value;
     }
-    plan["details"] = std::move(details);
+    std::vector<PlanColumns> inputs;
     boost::json::array children;
     for (const auto& child : node.children) {
       if (operators >= kMaxProfiledOperators || depth >= kMaxProfileDepth) {
@@ -159,7 +162,11 @@ struct PlanWriter {
         break;
       }
       children.push_back(Write(*child, depth + 1));
+      inputs.push_back(columns);
     }
+    inputs.resize(node.children.size());
+    columns = NamePositions(metrics.name, inputs, &details);
+    plan["details"] = ShownDetails(details);
     if (interrupted != nullptr && interrupted->contains(&node)) {
       plan["failed"] = true;
     } else if (interrupted == nullptr || metrics.time > 0) {

@@ -2,6 +2,7 @@
 #include <boost/json.hpp>
 
 #include "common/base/try.h"
+#include "sqlgateway/execution/engine/plan_columns.h"
 #include "sqlgateway/execution/engine/plan_names.h"
 #include "sqlgateway/execution/engine/query_profile.h"
 #include "sqlgateway/server/worker/listed_rows.h"
@@ -33,24 +34,27 @@ struct PlanNode {
   std::vector<PlanNode> children;
 };
 
-PlanNode Read(const boost::json::value& json) {
+PlanNode Read(const boost::json::value& json, engine::PlanColumns* columns) {
   const auto& node = json.get_object();
   PlanNode plan;
   const auto* name = node.if_contains("name") != nullptr ? node.if_contains("name") : node.if_contains("operator_name");
-  plan.name = engine::OperatorName(name != nullptr && name->is_string() ? std::string(name->get_string()) : "Result");
+  const std::string engine_name = name != nullptr && name->is_string() ? std::string(name->get_string()) : "Result";
+  plan.name = engine::OperatorName(engine_name);
   plan.relation = InfoOf(node, "Table");
   if (plan.relation.empty()) plan.relation = engine::TableNameInPlan(InfoOf(node, "Location"));
   plan.rows = InfoOf(node, "Estimated Cardinality");
   plan.filter = InfoOf(node, "Filters").empty() ? InfoOf(node, "Expression") : InfoOf(node, "Filters");
   plan.files = InfoOf(node, "Files");
-  plan.condition = InfoOf(node, "Conditions");
   plan.sort_key = InfoOf(node, "Order By");
-  std::string inputs;
+  std::vector<engine::PlanColumns> inputs;
   if (const auto* children = node.if_contains("children"); children != nullptr && children->is_array()) {
-    for (const auto& child : children->get_array()) plan.children.push_back(Read(child));
-    if (plan.children.size() == 1) inputs = InfoOf(children->get_array()[0].get_object(), "Projections", "\n");
+    for (const auto& child : children->get_array()) plan.children.push_back(Read(child, &inputs.emplace_back()));
   }
-  plan.group_key = boost::replace_all_copy(engine::NameAggregateInputs(InfoOf(node, "Groups", "\n"), inputs), "\n", ", ");
+  engine::PlanDetails details;
+  for (const char* key : {"Conditions", "Projections", "Groups", "Aggregates"}) details[key] = InfoOf(node, key, "\n");
+  *columns = engine::NamePositions(engine_name, inputs, &details);
+  plan.condition = boost::replace_all_copy(details["Conditions"], "\n", ", ");
+  plan.group_key = boost::replace_all_copy(details["Groups"], "\n", ", ");
   // A projection in between tells nobody anything.
   if (plan.name == "Result" && plan.children.size() == 1) return PlanNode(plan.children[0]);
   return plan;
@@ -135,7 +139,8 @@ Result<Outcome> Run(Work& work, const dialect::Explain& explain) {
   const auto json = boost::json::parse(lines == 0 ? "" : answer->Text(0, 1).value_or(""), error, {}, options);
   if (error || !json.is_array() || json.get_array().empty())
     return Refuse(sqlstate::kInternal, "the engine's plan cannot be read");
-  const PlanNode plan = Read(json.get_array()[0]);
+  engine::PlanColumns columns;
+  const PlanNode plan = Read(json.get_array()[0], &columns);
   // The choice of the mode needs the engine.
   answer.reset();
   const std::vector<std::string> stages = StagesOf(work, sql);

@@ -59,6 +59,9 @@ def check_plans_and_profiles_name_tables_and_columns(cluster):
         ("SELECT DISTINCT country FROM customers WHERE id IN (SELECT amount FROM orders) ORDER BY 1", ["Group Key: country", "amount"], "country"),
         ("SELECT id, rank() OVER (PARTITION BY country ORDER BY id) FROM customers ORDER BY 2, 1", [], "PARTITION BY country"),
         ("SELECT id FROM customers UNION SELECT customer FROM orders ORDER BY 1", ["Group Key: id"], "id"),
+        ("SELECT id FROM customers INTERSECT SELECT customer FROM orders", ["id IS NOT DISTINCT FROM customer"], "FROM customer"),
+        ("SELECT id FROM customers EXCEPT ALL SELECT amount FROM orders", ["id IS NOT DISTINCT FROM amount"], "PARTITION BY amount"),
+        ("SELECT DISTINCT ON (country) id FROM customers ORDER BY country, id", ["Group Key: country"], "(id, "),
         ("SELECT id FROM customers c WHERE id > (SELECT min(amount) - 1 FROM orders WHERE customer = c.id) ORDER BY 1", [], "min(amount)"),
     ]:
         plan, run = cluster.sql("ann", f"EXPLAIN {statement}"), ann.done(session, statement)
