@@ -12,6 +12,7 @@
 #include "common/text/sql_template.h"
 #include "common/text/utf16.h"
 #include "sqlgateway/storage/files/text_file.h"
+#include "sqlgateway/tools/shell/staged_file.h"
 
 namespace tusk::console {
 namespace {
@@ -27,14 +28,6 @@ constexpr std::string_view kUploadOptions[] = {
     "sheet"};
 
 Status AsSqlError(const Status& status) { return status.ok() ? status : sql::ToStatus(sql::FromStatus(status)); }
-
-// Only the extensions of the user's name matter, and other characters could make the path a pattern.
-std::string StoredFileName(std::string_view name) {
-  std::string stored = "upload-";
-  for (const char c : text::ToLower(name.substr(name.size() - std::min<size_t>(name.size(), 32))))
-    stored += (c >= 'a' && c <= 'z') || text::IsDigit(c) || c == '.' ? c : '_';
-  return stored;
-}
 
 Result<OptionList> OptionsOfRequest(const json::object& request) {
   OptionList options;
@@ -103,14 +96,11 @@ auto Upload::Exclusively(const Work& work) -> decltype(work()) {
 
 Result<uint64_t> Upload::Receive(http::Exchange& exchange, uint64_t max_bytes) {
   return Exclusively([&]() -> Result<uint64_t> {
-    // The first temporary table makes the session's directory.
-    TUSK_TRY(connection_->Query("CREATE TEMPORARY TABLE anchor (x integer)").status());
-    TUSK_ASSIGN(const ResultPointer directory,
-                connection_->Query("SELECT substring(reloptions[1] FROM '^location=(.*/)anchor$') FROM pg_catalog.pg_class "
-                                   "WHERE oid = 'pg_temp.anchor'::regclass"));
+    TUSK_TRY(connection_->Query(sql::shell::kCreateStagingAnchor).status());
+    TUSK_ASSIGN(const ResultPointer directory, connection_->Query(sql::shell::kFindStagingDirectory));
     if (PQntuples(directory.get()) != 1 || PQgetisnull(directory.get(), 0, 0) != 0)
       return Internal("the SQL gateway does not tell where the session's temporary tables are");
-    path_ = PQgetvalue(directory.get(), 0, 0) + std::string("files/") + StoredFileName(name_);
+    path_ = sql::shell::StagedPath(PQgetvalue(directory.get(), 0, 0), name_);
     TUSK_TRY(AsSqlError(files_->Mkdirs(path_.substr(0, path_.rfind('/')), false)));
     const auto file = files_->Create(path_, {.create_parents = false});
     TUSK_TRY(AsSqlError(file.status()));
@@ -142,7 +132,6 @@ Result<std::string> Upload::DefineSource(const json::object& request, const Opti
   TUSK_TRY(DefineExternalTable("", options));
   TUSK_ASSIGN(const ResultPointer empty, connection_->Query("SELECT * FROM pg_temp.upload LIMIT 0"));
   TUSK_ASSIGN(const auto detected, ParseUploadColumns(ColumnsJson(empty.get())));
-  // The names are spelled out also if they stay, so that the gateway shortens a long one as it does in later statements.
   std::vector<UploadColumn> wanted = detected;
   if (request.contains("columns")) {
     TUSK_ASSIGN(wanted, ParseUploadColumns(request.at("columns")));
@@ -151,7 +140,8 @@ Result<std::string> Upload::DefineSource(const json::object& request, const Opti
     return InvalidArgument("the file has " + std::to_string(detected.size()) + " columns, but the request has " +
                            std::to_string(wanted.size()));
   }
-  std::string declared, selected, positions;
+  std::string declared;
+  std::vector<std::string> names;
   bool has_other_type = false;
   for (size_t i = 0; i < wanted.size(); ++i) {
     if (wanted[i].type != detected[i].type) {
@@ -159,12 +149,10 @@ Result<std::string> Upload::DefineSource(const json::object& request, const Opti
       TUSK_TRY(CheckTypeName(*connection_, wanted[i]));
     }
     declared += (i == 0 ? "" : ", ") + FormatSql("{} {}\n", SqlName(detected[i].name), RawSql(wanted[i].type));
-    selected += (i == 0 ? "" : ", ") + FormatSql("c{} AS {}", i, SqlName(wanted[i].name));
-    positions += (i == 0 ? "" : ", ") + FormatSql("c{}", i);
+    names.push_back(wanted[i].name);
   }
   if (has_other_type) TUSK_TRY(DefineExternalTable(declared, options));
-  // A name in the file can be longer than the 63 bytes that a statement can spell.
-  return FormatSql("SELECT {} FROM pg_temp.upload AS upload ({})", RawSql(selected), RawSql(positions));
+  return sql::shell::SelectStaged("upload", names);
 }
 
 Result<json::object> Upload::DescribeForm(const OptionList& options) {

@@ -24,6 +24,7 @@
 #include "sqlgateway/tools/shell/interrupt.h"
 #include "sqlgateway/tools/shell/load_flags.h"
 #include "sqlgateway/tools/shell/load_headings.h"
+#include "sqlgateway/tools/shell/staged_file.h"
 #include "sqlgateway/values/protocol/settings.h"
 #include "sqlgateway/values/protocol/sql_error.h"
 
@@ -89,18 +90,12 @@ class FileLoad {
     if (!existing.at(0).at(0).empty())
       return AlreadyExists(existing[0][0] +
                            " already exists; choose another name with --table, or add rows with `tusk ingest load`");
-    // The first temporary table makes the session's directory.
-    TUSK_TRY(Execute("CREATE TEMPORARY TABLE tusk_load_anchor (x integer)").status());
-    TUSK_ASSIGN(const Rows directory, Ask(connection_.get(),
-                                          "SELECT substring(reloptions[1] FROM '^location=(.*/)[^/]+$') FROM pg_catalog.pg_class "
-                                          "WHERE oid = 'pg_temp.tusk_load_anchor'::regclass"));
+    TUSK_TRY(Execute(kCreateStagingAnchor).status());
+    TUSK_ASSIGN(const Rows directory, Ask(connection_.get(), kFindStagingDirectory));
     if (directory.empty() || directory[0].at(0).empty())
       return FailedPrecondition("the server does not tell where temporary tables are; does PGHOST name another one than Tusk's?");
-    // Only the extensions of the user's name matter, and other characters could make the path a pattern.
-    path_ = directory[0][0] + "files/load-";
-    for (const char c : text::ToLower(flags_.file.substr(flags_.file.size() - std::min<size_t>(flags_.file.size(), 32))))
-      path_ += (c >= 'a' && c <= 'z') || text::IsDigit(c) || c == '.' ? c : '_';
-    return files_->Mkdirs(directory[0][0] + "files", false);
+    path_ = StagedPath(directory[0][0], flags_.file);
+    return files_->Mkdirs(directory[0][0], false);
   }
 
   Status Upload(FILE* file) {
@@ -138,7 +133,7 @@ class FileLoad {
 
   // Returns the query that reads the file.
   Result<std::string> DefineSource() {
-    std::string options, selected, positions;
+    std::string options;
     for (const auto& [name, value] : flags_.options) options += FormatSql(", {} = {}", SqlName(name), SqlString(value));
     TUSK_TRY(Execute(FormatSql("CREATE TEMPORARY TABLE tusk_load_file () WITH (location = {}{})", SqlString("dfs://" + path_),
                                RawSql(options)))
@@ -148,13 +143,9 @@ class FileLoad {
     if (!flags_.columns.empty() && std::ssize(flags_.columns) != width)
       return InvalidArgument(path_ + " has " + std::to_string(width) + " columns, but --columns names " +
                              std::to_string(flags_.columns.size()));
-    // The names are spelled out, so that the gateway shortens a long one as it does in later statements.
-    for (int i = 0; i < width; ++i) {
-      const std::string name = flags_.columns.empty() ? PQfname(empty.get(), i) : flags_.columns[static_cast<size_t>(i)];
-      selected += FormatSql("{}c{} AS {}", RawSql(i == 0 ? "" : ", "), i, SqlName(name));
-      positions += FormatSql("{}c{}", RawSql(i == 0 ? "" : ", "), i);
-    }
-    return FormatSql("SELECT {} FROM pg_temp.tusk_load_file AS source ({})", RawSql(selected), RawSql(positions));
+    std::vector<std::string> names = flags_.columns;
+    for (int i = 0; flags_.columns.empty() && i < width; ++i) names.emplace_back(PQfname(empty.get(), i));
+    return SelectStaged("tusk_load_file", names);
   }
 
   Status PrintResult(const std::string& rows) {
