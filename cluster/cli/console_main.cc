@@ -1,4 +1,5 @@
 // tusk_console: `tusk` with the console. `tusk` hands over to it, so a cluster without a console need not build it.
+#include "cluster/cli/console_backups.h"
 #include "cluster/cli/tusk.h"
 #include "cluster/console/command/commands.h"
 #include "cluster/doctor/gather.h"
@@ -64,6 +65,7 @@ int RunConsoleWithDoctor(const config::Config& config) {
   return console::RunConsole(config, {.find_daemons = [&config, is_local] { return FindConsoleDaemons(config, is_local); },
                                       .check = [&config] { return CheckForConsole(config); },
                                       .fetch = FetchForConsole,
+                                      .list_backups = [&config] { return BackupsForConsole(config); },
                                       .is_local = is_local});
 }
 

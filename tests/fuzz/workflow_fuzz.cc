@@ -5,6 +5,7 @@
 
 #include "tests/fuzz/seeds.h"
 #include "workflow/core/scheduler.h"
+#include "workflow/plan/flow_lineage.h"
 #include "workflow/plan/plan.h"
 #include "workflow/schedule/cron.h"
 #include "workflow/toml/quoting.h"
@@ -31,6 +32,17 @@ void CheckFlowFile(std::string_view text) {
   std::ostringstream out;
   const Status planned = PrintPlan(**read, {.count = 2, .steps = true}, kFuzzNowS * 1000, out);
   CHECK(planned.ok() || planned.code() == Code::kInvalidArgument) << planned;
+  CHECK_LE(LineageOf(**read, "ann", kFuzzNowS * 1000).opaque_steps.size(), (*read)->steps.size());
+}
+
+// A statement that names no data changes nothing about those after it.
+void CheckLineage(std::string_view text) {
+  for (const auto add : {AddSqlLineage, AddHiveLineage, AddPigLineage}) {
+    Lineage alone, second;
+    add(text, &alone);
+    add("SELECT (1;" + std::string(text), &second);
+    CHECK(alone.reads == second.reads && alone.writes == second.writes);
+  }
 }
 
 // A value must not change how the text after it is read: a placeholder at the end keeps its quoting.
@@ -102,6 +114,7 @@ std::vector<std::string> Seeds() {
           "*/15 1-5,22 1,L jan-MAR 0-6/2",
           "30 * * * *",
           "0 0 LW * 6#3",
+          "WITH w AS (DELETE FROM s.\"T\" USING `u`) INSERT INTO t SELECT * FROM w, a JOIN 'p'; COPY t TO $$q$$",
           "@daily",
           "2024-11-03T01:30:00-07:00"};
 }
@@ -116,6 +129,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   for (const Language language : {Language::kShell, Language::kSql, Language::kHive, Language::kPig})
     tusk::fuzz::CheckSlots(text, language);
   for (const CronDialect dialect : {CronDialect::kUnix, CronDialect::kQuartz}) tusk::fuzz::CheckCron(text, dialect);
+  tusk::fuzz::CheckLineage(text);
   tusk::fuzz::CheckRecords(text);
   return 0;
 }

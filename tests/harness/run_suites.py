@@ -96,7 +96,7 @@ def print_failure(outcome: Outcome) -> None:
 def install_packages(suites: list[Suite]) -> None:
     """Installs everything beforehand, because only one apt can run at a time."""
     print_heading("packages")
-    exit_code = subprocess.call(["cluster/setup", *sorted({suite.setup for suite in suites} - {""})])
+    exit_code = subprocess.call(["cluster/setup", *sorted({option for suite in suites for option in suite.setup.split()})])
     if exit_code != 0:
         sys.exit(exit_code)
 

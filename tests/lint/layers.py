@@ -40,6 +40,7 @@ PUBLIC_PATHS = (
     "mapreduce/datastream/command/",
     "mapreduce/datastream/runtime/local_group.h",
     "mapreduce/datastream/status/stream_arguments.h",
+    "mapreduce/datastream/status/stream_folder.h",
     "mapreduce/distcp/listing.h",
     "mapreduce/distcp/location.h",
     "mapreduce/distcp/options.h",

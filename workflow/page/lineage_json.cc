@@ -10,14 +10,17 @@
 namespace tusk::flow {
 namespace {
 
-// The newest run that has ended decides, however long ago that was: until another one succeeds, the flow's tables stay old.
-std::string_view StateForLineage(const FlowRecord& record, const FlowOverview& overview) {
-  if (overview.state == "unreadable" || overview.state == "paused") return overview.state;
+// Returns the newest run that has ended, if it did not succeed. However long ago that was, the flow's tables are still old.
+const Run* StandingFailure(const FlowRecord& record) {
   const auto newest = std::find_if(record.runs.rbegin(), record.runs.rend(), [](const auto& entry) {
     return HasEnded(entry.second.state) && entry.second.state != RunState::kSkipped;
   });
-  if (newest != record.runs.rend() && newest->second.state != RunState::kSucceeded)
-    return newest->second.state == RunState::kKilled ? "killed" : "failed";
+  return newest == record.runs.rend() || newest->second.state == RunState::kSucceeded ? nullptr : &newest->second;
+}
+
+std::string_view StateForLineage(const Run* failure, const FlowOverview& overview) {
+  if (overview.state == "unreadable" || overview.state == "paused") return overview.state;
+  if (failure != nullptr) return failure->state == RunState::kKilled ? "killed" : "failed";
   if (overview.late > 0) return "late";
   for (const RunState state : {RunState::kRunning, RunState::kWaiting}) {
     if (overview.runs[static_cast<size_t>(state)] > 0) return NameOf(state);
@@ -36,8 +39,11 @@ FlowConditions ConditionsOfFlows(const Scheduler& scheduler, const std::string& 
       ++conditions.hidden;
       continue;
     }
-    FlowCondition condition{name, record.owner, overview.flow, std::string(StateForLineage(record, overview)),
-                            Explain(scheduler, name, std::nullopt, now_ms).value()};
+    const Run* const failure = StandingFailure(record);
+    FlowCondition condition{name, record.owner, overview.flow, std::string(StateForLineage(failure, overview))};
+    condition.why = failure != nullptr && condition.state == "failed"
+                        ? "Run " + FormatTime(failure->time_s, *Zone::Utc()) + ": " + failure->message
+                        : Explain(scheduler, name, std::nullopt, now_ms).value();
     for (const auto& [time_s, run] : record.runs) {
       if (run.state == RunState::kSucceeded) condition.succeeded_ms = std::max(condition.succeeded_ms, run.ended_ms);
     }

@@ -14,7 +14,7 @@ struct FlowCondition {
   FlowPtr flow{};
   // "unreadable", "paused", "failed", "killed", "late", "running", "waiting", "ended" or "active".
   std::string state{};
-  // The text of `tusk flow why`.
+  // The error of a failed flow, and otherwise the text of `tusk flow why`.
   std::string why{};
   int64_t succeeded_ms = 0;
 };

@@ -4,6 +4,7 @@
 
 #include "cluster/console/daemons/daemon_routes.h"
 #include "cluster/console/daemons/health.h"
+#include "cluster/console/daemons/stream_lineage.h"
 #include "cluster/console/pages/files.h"
 #include "cluster/console/protocol/settings.h"
 #include "cluster/console/rates/sampler.h"
@@ -53,6 +54,8 @@ class ConsoleDaemon {
     AddDaemonRoutes(routes_, directory_);
     AddApiRoutes();
     TUSK_ASSIGN(stop_sql_, AddSqlRoutes(routes_, config_));
+    TUSK_ASSIGN(dfs::ClientOptions files, dfs::ClientOptions::FromConfig(config_));
+    AddStreamLineageRoute(routes_, directory_, std::move(files));
     TUSK_TRY(server_.Start(local).WithContext(kConsoleAddress.name));
     sampler_.emplace(config_, probes_, directory_, history_);
     LOG(INFO) << "the console is at " << local.host << ":" << server_.port();
@@ -74,6 +77,12 @@ class ConsoleDaemon {
   void AddApiRoutes() {
     routes_.Stream("GET", "/api/health", [this](http::Exchange& exchange, const Caller& caller) {
       auto response = http::Response::Json(CheckupJson(checkups_.Latest(), ViewerOf(caller).is_administrator));
+      response.headers["Cache-Control"] = "no-store";
+      static_cast<void>(exchange.Answer(std::move(response)));
+    });
+    routes_.Stream("GET", "/api/backups", [this](http::Exchange& exchange, const Caller& caller) {
+      auto response = ViewerOf(caller).is_administrator ? http::Response::Json(probes_.list_backups())
+                                                        : http::Response::Error(403, "Only administrators may see the backups.");
       response.headers["Cache-Control"] = "no-store";
       static_cast<void>(exchange.Answer(std::move(response)));
     });

@@ -43,7 +43,8 @@ http::Response ServeDaemonPath(DaemonDirectory& directory, const http::Request& 
   if (slash != std::string::npos) {
     Destination to{request.path.substr(kDaemonsPath.size(), slash - kDaemonsPath.size()), request.path.substr(slash)};
     if (to.path == "/") return Forward(directory, {to.key, to.path, "/nodes", "Daemon"}, request, caller);
-    if (to.path == "/status.json" || to.path == "/streams.json" || to.path == "/metrics" || to.path.starts_with("/logs/"))
+    if (to.path == "/status.json" || to.path == "/streams.json" || to.path == "/lineage.json" || to.path == "/metrics" ||
+        to.path.starts_with("/logs/"))
       return Forward(directory, to, request, caller);
   }
   return HtmlResponse(MessagePage("Not found", "/nodes", "There is no such page. The page Nodes lists the daemons.", caller),

@@ -1,6 +1,6 @@
 // The console's front page: the findings of `tusk doctor`, the size of the cluster, and its rates.
 import { bytes, h, many } from './page.js';
-import { figures, getJson, live, note, notes, show, statusOf } from './live_view.js';
+import { figures, getJson, live, note, notes, show, statusOf, tabs } from './live_view.js';
 import { rateCharts } from './rate_charts.js';
 
 const kLevels = { critical: 'bad', warning: 'warn', advice: 'advice' };
@@ -26,5 +26,6 @@ async function size() {
     ['free', bytes(status.remaining_bytes)]);
 }
 
-show('Health', live(findings), live(size), rateCharts('dfs_read', 'dfs_written', 'jobs_running', 'jobs_ended', 'sql_statements',
+show('Health', tabs(['/', 'Health'], ['/backups', 'Backups']), live(findings), live(size), rateCharts(
+  'dfs_read', 'dfs_written', 'jobs_running', 'jobs_ended', 'sql_statements',
   'ingest_rows', 'stream_records', 'stream_lag', 'view_lag', 'subscription_lag'));

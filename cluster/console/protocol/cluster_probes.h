@@ -47,6 +47,8 @@ struct ClusterProbes {
   std::function<Checkup()> check;
   // Returns the bodies of these pages. That of a page which cannot be read is empty.
   std::function<std::vector<std::string>(const std::vector<PageAddress>&)> fetch;
+  // Returns the body of /api/backups.
+  std::function<std::string()> list_backups{};
   // Whether `tusk cluster` runs this cluster.
   bool is_local = false;
 };

@@ -31,6 +31,7 @@ constexpr char kRelationSql[] = R"(
     CASE WHEN relkind::text IN ('r', 'p', 'm') THEN pg_table_size(oid) END AS bytes,
     CASE WHEN relkind::text IN ('r', 'p', 'm')
       THEN (SELECT n_live_tup FROM pg_catalog.pg_stat_user_tables WHERE relid = $1::oid) END AS rows,
+    CASE WHEN relkind::text IN ('v', 'm') THEN pg_get_viewdef(oid) END AS definition,
     substring(reloptions[1] FROM '^location=(.*)') AS location
   FROM pg_catalog.pg_class WHERE oid = $1::oid)";
 

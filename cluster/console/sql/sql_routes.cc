@@ -12,6 +12,7 @@
 #include "cluster/console/sql/documents.h"
 #include "cluster/console/sql/editor_session.h"
 #include "cluster/console/sql/leases.h"
+#include "cluster/console/sql/lineage.h"
 #include "cluster/console/sql/upload.h"
 #include "common/base/try.h"
 #include "common/rpc/leader_client.h"
@@ -169,6 +170,7 @@ class SqlService {
   Result<std::string> Get(const http::Request& request, const Caller& caller, const SqlPath& path) {
     if (path.collection == "catalog" && path.action.empty())
       return Serialized(ReadCatalog(gateway_, caller, path.id, request.query));
+    if (path.collection == "lineage" && path.id.empty()) return Serialized(ReadLineage(gateway_, caller));
     if (path.collection == "history" && path.id.empty()) return json::serialize(history_.List(caller.user));
     if (path.IsOfDocuments() && path.id.empty()) return Serialized(documents_.List({caller.user, path.collection}));
     if (path.collection == "uploads" && path.id.empty()) {
@@ -191,6 +193,7 @@ class SqlService {
     if (path.collection == "uploads" && path.id.empty()) return ReceiveUpload(exchange, caller);
     TUSK_ASSIGN(const json::object body, ReadJsonBody(exchange));
     if (path.collection == "uploads") return UseUpload(caller, path, body);
+    if (path.collection == "lineage" && path.id == "changes") return ReadLastChanges(gateway_, caller, body);
     if (path.collection == "sessions" && path.id.empty()) return OpenSession(caller);
     if (path.collection == "sessions" && path.action == "run") return StartRun(caller, path.id, body);
     if (path.collection == "sessions" && path.action == "close") {

@@ -3,15 +3,13 @@
 #include <algorithm>
 #include <utility>
 
+#include "cluster/console/web/user_files.h"
 #include "common/base/try.h"
 #include "common/base/units.h"
 #include "dfs/client/atomic_file.h"
 
 namespace tusk::console {
 namespace {
-
-// The editor waits for the store, and must stay usable while the DFS is not.
-constexpr std::chrono::milliseconds kStoreTimeout{5000};
 
 std::string StoreDirectory(const dfs::FileSystem& files) { return files.HomeDirectory() + "/.console"; }
 
@@ -36,14 +34,7 @@ bool IsStoredId(std::string_view id) {
   return !id.empty() && id.size() <= 64 && id.find_first_not_of("0123456789abcdefghijklmnopqrstuvwxyz-") == id.npos;
 }
 
-UserStore::UserStore(dfs::ClientOptions options)
-    : users_([options = std::move(options)](const std::string& user) {
-        dfs::ClientOptions own = options;
-        own.user = user;
-        own.timeout = std::min(own.timeout, kStoreTimeout);
-        own.wait_out_safe_mode = false;
-        return dfs::FileSystem::Connect(std::move(own));
-      }) {}
+UserStore::UserStore(dfs::ClientOptions options) : users_(ConnectAsUsers(std::move(options))) {}
 
 Result<std::shared_ptr<dfs::FileSystem>> UserStore::FilesOf(const Collection& collection) {
   if (collection.user.find('/') != std::string::npos || collection.user == "." || collection.user == "..")

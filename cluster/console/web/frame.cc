@@ -17,6 +17,7 @@ constexpr std::pair<std::string_view, std::string_view> kSections[] = {{"/", "He
                                                                        {"/streams", "Streams"},
                                                                        {"/tables", "Tables"},
                                                                        {"/sql", "SQL"},
+                                                                       {"/lineage", "Lineage"},
                                                                        {"/flows", "Workflows"},
                                                                        {"/sorted-tables", "Sorted tables"},
                                                                        {"/coordination", "Coordination"}};
@@ -31,6 +32,8 @@ constexpr ScriptView kScriptViews[] = {
     {"/coordination", "Coordination", "/coordination", "coordination_view.js", ""},
     {"/sql", "SQL", "/sql", "sql_editor.js", "codemirror.css show-hint.css tabulator.css sql.css"},
     {"/tables", "Tables", "/tables", "sql_catalog.js", "tabulator.css sql.css"},
+    {"/lineage", "Lineage", "/lineage", "lineage_view.js", "lineage.css"},
+    {"/backups", "Backups", "/", "backups_view.js", ""},
     {"/queries", "Queries", "/sql", "sql_profile.js", "sql.css"},
 };
 

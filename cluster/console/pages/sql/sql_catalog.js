@@ -23,6 +23,9 @@ const columnList = ({ columns }) => table('Columns', ['Name', 'Type', 'Nullable'
   h('b', { class: 'name' }, column.name), h('span', { class: 'type' }, column.type), column.nullable ? 'yes' : 'no',
   column.default && h('code', null, column.default), column.comment]));
 
+const definitionOf = ({ definition }) => h('div', null, h('pre', null, definition.trim()),
+  h('button', { onclick: () => openInEditor(definition.trim()) }, 'Open the definition in the editor'));
+
 async function sampleRows(relation) {
   const { columns, rows } = await get('/catalog/sample', relation);
   return rows.length === 0 ? nothing('No rows.') : h('div', { class: 'sql-result' },
@@ -55,6 +58,7 @@ async function tableView(relation) {
   const panels = [
     { name: 'Columns', badge: count(about.columns.length), make: () => columnList(about) }, { name: 'Sample', make: () => sampleRows(relation) },
     { name: 'Versions', make: () => versionList(relation) }, { name: 'Privileges', make: () => privilegeList(about) }];
+  if (about.definition) panels.splice(1, 0, { name: 'Definition', make: () => definitionOf(about) });
   return { panels, elements: [
     about.comment && h('p', { class: 'comment' }, about.comment),
     facts([['Kind', about.kind], ['Owner', about.owner], ['Rows', figure(about.rows, count)], ['Size', figure(about.bytes, bytes)],
@@ -78,7 +82,8 @@ async function draw() {
   const { panels, elements } = await tableView(relation).catch((error) => ({ elements: [problem(error)] }));
   if (drawn !== draws) return;
   const title = h('div', { class: 'sql-tools' }, h('h1', { tabindex: '-1' }, h('span', { class: 'muted' }, `${relation.schema}.`), relation.name),
-    panels && h('button', { class: 'main end', onclick: () => openInEditor(selectFrom(relation)) }, 'Query in the editor'));
+    panels && h('a', { class: 'button end', href: `/lineage?${new URLSearchParams(relation)}` }, 'Show lineage'),
+    panels && h('button', { class: 'main', onclick: () => openInEditor(selectFrom(relation)) }, 'Query in the editor'));
   content.replaceChildren(title, ...elements.filter(Boolean));
   if (panels) tabs.set(panels);
   content.removeAttribute('aria-busy');

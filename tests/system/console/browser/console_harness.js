@@ -6,7 +6,7 @@ const path = require('node:path');
 const { assertAccessible, settled, tusk } = require('./harness.js');
 
 const consoleUrl = JSON.parse(tusk('cluster', 'status', '--json')).find((one) => one.name === 'console').url;
-const kSections = ['Health', 'Nodes', 'Files', 'Jobs', 'Streams', 'Tables', 'SQL', 'Workflows', 'Sorted tables', 'Coordination'];
+const kSections = ['Health', 'Nodes', 'Files', 'Jobs', 'Streams', 'Tables', 'SQL', 'Lineage', 'Workflows', 'Sorted tables', 'Coordination'];
 
 const program = (name) => path.join(path.dirname(process.env.TUSK), name);
 const isBuilt = (...names) => names.every((name) => fs.existsSync(program(name)));
