@@ -137,6 +137,14 @@ Result<std::vector<std::string>> Client::Children(std::string_view path) {
   return names;
 }
 
+Result<Acl> Client::GetAcl(std::string_view path) {
+  TUSK_ASSIGN(const std::string body, Ask(OpCode::kGetAcl, path, [&](JuteWriter& out) { out.Text(Full(path)); }));
+  JuteReader in(body);
+  Acl acl = ReadAcl(&in);
+  if (!in.ok()) return Corruption("the server has sent a malformed ACL for " + std::string(path));
+  return acl;
+}
+
 Result<Stat> Client::Set(std::string_view path, std::string_view data, int32_t version) {
   TUSK_ASSIGN(const std::string body, Ask(OpCode::kSetData, path, [&](JuteWriter& out) {
                 out.Text(Full(path));

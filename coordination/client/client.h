@@ -23,6 +23,7 @@
 
 #include "common/base/result.h"
 #include "coordination/client/client_channel.h"
+#include "coordination/tree/acl.h"
 #include "coordination/tree/response_cache.h"
 #include "coordination/tree/types.h"
 
@@ -57,6 +58,7 @@ class Client {
   Result<Znode> Get(std::string_view path);
   Result<std::optional<Stat>> Exists(std::string_view path);
   Result<std::vector<std::string>> Children(std::string_view path);  // names, sorted
+  Result<Acl> GetAcl(std::string_view path);
   Result<Stat> Set(std::string_view path, std::string_view data, int32_t version = -1);
   Status Delete(std::string_view path, int32_t version = -1);
   // All of these or none: creations, new data, deletions and checks. The outcome tells which one failed. A creation among others

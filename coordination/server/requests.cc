@@ -8,16 +8,6 @@ namespace {
 
 constexpr size_t kMinAclBytes = 12;  // permissions and two lengths
 
-std::string ReadAcl(JuteReader* in) {
-  Acl acl;
-  for (size_t left = in->Count(kMinAclBytes); left > 0 && in->ok(); --left) {
-    const int32_t permissions = in->Int();
-    const auto scheme = in->Text(), id = in->Text();
-    acl.push_back({permissions, {std::string(scheme.value_or("")), std::string(id.value_or(""))}});
-  }
-  return EncodeAcl(acl);
-}
-
 void ReadData(JuteReader* in, Operation* operation) {
   const auto data = in->Text();
   operation->has_data = data.has_value();
@@ -34,7 +24,7 @@ bool ReadOperation(OpCode code, JuteReader* in, Operation* operation, std::strin
     case OpCode::kCreateTtl:
       operation->kind = OperationKind::kCreate;
       ReadData(in, operation);
-      *acl = ReadAcl(in);
+      *acl = EncodeAcl(ReadAcl(in));
       operation->mode = in->Int();
       if (code == OpCode::kCreateTtl) operation->ttl = in->Long();
       // As in ZooKeeper: a time to live needs a mode that has one. Lock-delays are not of its protocol.
@@ -51,7 +41,7 @@ bool ReadOperation(OpCode code, JuteReader* in, Operation* operation, std::strin
       return true;
     case OpCode::kSetAcl:
       operation->kind = OperationKind::kSetAcl;
-      *acl = ReadAcl(in);
+      *acl = EncodeAcl(ReadAcl(in));
       operation->version = in->Int();
       return true;
     case OpCode::kCheck:
@@ -63,6 +53,16 @@ bool ReadOperation(OpCode code, JuteReader* in, Operation* operation, std::strin
 }
 
 }  // namespace
+
+Acl ReadAcl(JuteReader* in) {
+  Acl acl;
+  for (size_t left = in->Count(kMinAclBytes); left > 0 && in->ok(); --left) {
+    const int32_t permissions = in->Int();
+    const auto scheme = in->Text(), id = in->Text();
+    acl.push_back({permissions, {std::string(scheme.value_or("")), std::string(id.value_or(""))}});
+  }
+  return acl;
+}
 
 bool ReadConnectRequest(std::string_view frame, ConnectRequest* request) {
   JuteReader in(frame);

@@ -10,6 +10,8 @@
 #include <string_view>
 #include <vector>
 
+#include "coordination/server/jute.h"
+#include "coordination/tree/acl.h"
 #include "coordination/tree/types.h"
 
 namespace tusk::coordination {
@@ -66,6 +68,9 @@ struct ReconfigRequest {
   int64_t version = -1;
 };
 bool ReadReconfigRequest(std::string_view body, ReconfigRequest* request);
+
+// The caller checks `in` afterwards.
+Acl ReadAcl(JuteReader* in);
 
 // A change: its operations, and what clients call each, which decides the form of the answer. The ACLs' texts lie in `acls`.
 struct WriteRequest {
