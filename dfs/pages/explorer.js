@@ -13,7 +13,7 @@ import { upload } from './uploads.js';
 import { contentAddress, get, stat, statLink, user } from './webhdfs.js';
 
 const view = document.getElementById('view');
-const userButton = h('button', { class: 'plain end', title: 'Who you are to the file system', onclick: () => actions.changeUser(() => render(false)) });
+const userButton = h('button', { class: 'plain', title: 'Who you are to the file system', onclick: () => actions.changeUser(() => render(false)) });
 if (!consoleUser) document.querySelector('body > header').append(userButton);
 
 function here() {

@@ -50,11 +50,11 @@ export function duration(ms) {
   return seconds < 172800 ? `${Math.floor(seconds / 3600)} h` : `${Math.floor(seconds / 86400)} days`;
 }
 
-// The reader's own time zone, in an order that sorts.
+// In UTC, like the times that the servers write, and in an order that sorts.
 export function time(ms) {
   const at = new Date(ms);
   const two = (number) => String(number).padStart(2, '0');
-  return `${at.getFullYear()}-${two(at.getMonth() + 1)}-${two(at.getDate())} ${two(at.getHours())}:${two(at.getMinutes())}:${two(at.getSeconds())}`;
+  return `${at.getUTCFullYear()}-${two(at.getUTCMonth() + 1)}-${two(at.getUTCDate())} ${two(at.getUTCHours())}:${two(at.getUTCMinutes())}:${two(at.getUTCSeconds())}`;
 }
 
 // Parts are [share from 0 to 1, class]; `label` tells it to those who do not see it; none: it is only there for the eye.
