@@ -7,7 +7,7 @@ tusk_library(mapreduce_jobtracker_engine
   DEPS tusk::coordination_log tusk::mapreduce_protocol tusk::mapreduce_jobtracker_schema)
 # What people see: markup from values.
 tusk_library(mapreduce_jobtracker_web
-  SOURCES web/job_list_page.cc web/job_page.cc web/job_pages.cc web/markup.cc web/stream_list.cc web/stream_section.cc web/timeline.cc
+  SOURCES web/job_list_page.cc web/job_page.cc web/job_pages.cc web/job_search.cc web/markup.cc web/stream_list.cc web/stream_section.cc web/timeline.cc
   DEPS tusk::common_http tusk::mapreduce_history tusk::mapreduce_stream_status)
 tusk_pages(mapreduce_jobtracker_web JobTrackerPageFiles web/jobs.css)
 tusk_library(mapreduce_jobtracker

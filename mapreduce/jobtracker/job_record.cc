@@ -11,17 +11,6 @@ namespace {
 using history::AttemptRecord;
 using history::Outcome;
 
-Outcome OutcomeOf(JobPhase phase) {
-  switch (phase) {
-    case JobPhase::kRunning:
-    case JobPhase::kCommitting: return Outcome::kRunning;
-    case JobPhase::kSucceeded: return Outcome::kSucceeded;
-    case JobPhase::kFailed: return Outcome::kFailed;
-    case JobPhase::kKilled: return Outcome::kKilled;
-  }
-  return Outcome::kFailed;
-}
-
 Outcome OutcomeOf(AttemptPhase phase) {
   switch (phase) {
     case AttemptPhase::kSucceeded: return Outcome::kSucceeded;
@@ -114,6 +103,17 @@ history::TaskRecord TaskRecordOf(const Engine& engine, const Job& job, const Par
 }
 
 }  // namespace
+
+Outcome OutcomeOf(JobPhase phase) {
+  switch (phase) {
+    case JobPhase::kRunning:
+    case JobPhase::kCommitting: return Outcome::kRunning;
+    case JobPhase::kSucceeded: return Outcome::kSucceeded;
+    case JobPhase::kFailed: return Outcome::kFailed;
+    case JobPhase::kKilled: return Outcome::kKilled;
+  }
+  return Outcome::kFailed;
+}
 
 history::JobSummary SummaryOf(const Engine& engine, const Job& job) {
   history::JobSummary summary;

@@ -10,6 +10,7 @@
 
 namespace tusk::mr::jobtracker {
 
+history::Outcome OutcomeOf(JobPhase phase);
 history::JobSummary SummaryOf(const Engine& engine, const Job& job);
 // The loop waits for all tasks, so a job that may be large is read with a RecordReader instead.
 history::JobRecord RecordOf(const Engine& engine, const Job& job);

@@ -123,8 +123,10 @@ JobPagesSource JobPagesOf(JobMaster& master, const std::function<Status()>& read
   const MasterContext& context = master.context();
   JobPagesSource jobs;
   jobs.redirect = [&master](const http::Request& request) { return RedirectToLeader(master, request); };
-  jobs.listing = [&master, &context, ready] {
-    JobListing listing = context.loop.CallBlocking([&] { return ListJobs(master.engine(), context.clock.WallMillis()); });
+  jobs.listing = [&master, &context, ready](const JobSearch& search, const std::string& caller) {
+    const Viewer viewer = context.access.ViewerOf(caller);
+    JobListing listing =
+        context.loop.CallBlocking([&] { return ListJobs(master.engine(), context.clock.WallMillis(), search, viewer); });
     listing.ready = ready();
     coordination::MasterStatus group = context.loop.CallBlocking([&] { return context.group.status(); });
     if (group.members.size() > 1 && !group.leader.empty()) {

@@ -56,8 +56,9 @@ std::string StatusJson(const Engine& engine, uint64_t epoch, int64_t wall_ms, co
   });
 }
 
-JobListing ListJobs(const Engine& engine, int64_t wall_ms) {
+JobListing ListJobs(const Engine& engine, int64_t wall_ms, const JobSearch& search, const Viewer& viewer) {
   JobListing listing;
+  listing.search = search;
   listing.now_ms = wall_ms;
   listing.waiting_for_trackers = engine.waiting_for_trackers();
   const auto& jobs = engine.table().by_age();
@@ -65,11 +66,14 @@ JobListing ListJobs(const Engine& engine, int64_t wall_ms) {
   size_t running = 0, ended = 0;
   for (auto at = jobs.rbegin(); at != jobs.rend(); ++at) {
     const Job& job = *at->second;
-    if (++(IsFinished(job.phase) ? ended : running) > kMaxJobs) continue;
+    if (!search.Matches(job.id, job.spec.name, job.spec.user, OutcomeOf(job.phase))) continue;
+    const size_t page = (IsFinished(job.phase) ? ended : running)++ / kMaxJobs + 1;
+    if (page > search.page) ++listing.more_jobs;
+    if (page != search.page) continue;
     listing.jobs.push_back({SummaryOf(engine, job), engine.ProgressOf(job, TaskKind::kMap),
-                            engine.ProgressOf(job, TaskKind::kReduce), engine.running().CountOfJob(job.id)});
+                            engine.ProgressOf(job, TaskKind::kReduce), engine.running().CountOfJob(job.id),
+                            viewer.MaySee(job.spec.user)});
   }
-  listing.more_jobs = jobs.size() - listing.jobs.size();
   const auto aside = engine.trackers().SetAside(wall_ms);
   for (const auto& [name, tracker] : engine.trackers().all()) {
     listing.trackers.push_back({tracker, engine.running().Count(name, TaskKind::kMap),

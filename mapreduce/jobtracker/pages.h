@@ -13,7 +13,7 @@
 namespace tusk::mr::jobtracker {
 
 std::string StatusJson(const Engine& engine, uint64_t epoch, int64_t wall_ms, const Viewer& viewer);
-JobListing ListJobs(const Engine& engine, int64_t wall_ms);
+JobListing ListJobs(const Engine& engine, int64_t wall_ms, const JobSearch& search, const Viewer& viewer);
 
 class Figures {
  public:

@@ -72,17 +72,22 @@ std::string JobsHtml(const JobListing& listing, bool running) {
             TasksCell("reduces of " + job.id, job.reduces_done, job.reduces, one.reduce_progress) + "<td>" +
             EscapeHtml(job.user) + "</td><td>" + EscapeHtml(job.queue) + "<small>" + EscapeHtml(job.priority) +
             "</small></td><td>" + http::MomentText(job.submitted_ms) + "</td><td class=n>" +
-            DurationText((job.finished_ms == 0 ? listing.now_ms : job.finished_ms) - job.submitted_ms) + "</td></tr>\n";
+            DurationText((job.finished_ms == 0 ? listing.now_ms : job.finished_ms) - job.submitted_ms) + "</td>";
+    if (running) rows += "<td class=\"n console-only\">" + (one.viewer_may_kill ? KillButton(job) : "") + "</td>";
+    rows += "</tr>\n";
   }
   const std::string heading = running ? "Running" : "Ended";
   std::string html = "<h2>" + heading + " (" + std::to_string(count) + ")</h2>\n";
+  if (count == 0 && listing.search.page > 1) return "";
+  if (count == 0 && listing.search.has_filter()) return html + "<p class=muted>None matches.</p>\n";
   if (count == 0) return html + "<p class=muted>" + (running ? "No job runs." : "No job has ended lately.") + "</p>\n";
   return html + "<div class=wide role=region tabindex=0 aria-label=" + heading +
          "><table class=jobs>\n<thead><tr><th scope=col>job</th><th scope=col>" + (running ? "runs" : "outcome") +
          "</th><th scope=col>maps</th><th scope=col>reduces</th><th scope=col>user</th><th scope=col>queue</th><th "
          "scope=col>submitted</th>"
-         "<th scope=col class=n>took</th></tr></thead>\n<tbody>\n" +
-         rows + "</tbody></table></div>\n";
+         "<th scope=col class=n>took</th>" +
+         (running ? "<th scope=col class=\"n console-only\">action</th>" : "") + "</tr></thead>\n<tbody>\n" + rows +
+         "</tbody></table></div>\n";
 }
 
 std::string TrackersHtml(const JobListing& listing) {
@@ -112,8 +117,13 @@ std::string TrackersHtml(const JobListing& listing) {
 }  // namespace
 
 std::string JobListPage(const JobListing& listing) {
-  std::string main = "<h1>JobTracker</h1>\n" + HealthHtml(listing) + JobsHtml(listing, true) + JobsHtml(listing, false);
-  if (listing.more_jobs > 0) main += "<p class=muted>And " + std::to_string(listing.more_jobs) + " older ones.</p>\n";
+  std::string main = "<h1>JobTracker</h1>\n" + HealthHtml(listing) + JobSearchForm(listing.search) + JobsHtml(listing, true) +
+                     JobsHtml(listing, false);
+  const auto link = [&listing](size_t page, const std::string& text) {
+    return "<p><a href=\"" + EscapeHtml(JobSearchQuery(listing.search, page)) + "\">" + text + "</a></p>\n";
+  };
+  if (listing.more_jobs > 0) main += link(listing.search.page + 1, "And " + std::to_string(listing.more_jobs) + " older ones.");
+  if (listing.search.page > 1) main += link(listing.search.page - 1, "Newer jobs");
   main += "<p class=muted><code>tusk job list --all</code> also shows the jobs of the history.</p>\n";
   return http::FramePage({.title = "JobTracker", .links = {{"/", "Jobs"}}, .styles = {"jobs.css"}}, main + TrackersHtml(listing));
 }

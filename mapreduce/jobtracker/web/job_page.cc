@@ -167,7 +167,9 @@ std::string JobPage(const JobRecord& given, int64_t now_ms, const std::string& s
   if (job.finished_ms == 0) job.finished_ms = std::max(now_ms, job.submitted_ms);
   std::vector<std::pair<std::string, std::string>> counters;
   for (const auto& [name, value] : job.counters) counters.emplace_back(name, std::to_string(value));
-  std::string main = "<h1>" + EscapeHtml(job.name) + " <small>" + job.id + "</small></h1>\n" + NotesHtml(record);
+  std::string main = "<h1>" + EscapeHtml(job.name) + " <small>" + job.id + "</small></h1>\n";
+  if (job.outcome == Outcome::kRunning) main += "<div class=\"tools console-only\">" + KillButton(job) + "</div>\n";
+  main += NotesHtml(record);
   const bool has_tasks = !history::HasTooManyTasksToShow(job);
   if (has_tasks) main += stream.empty() ? StagesHtml(record) : stream;
   main += "<p class=muted>Submitted by " + EscapeHtml(job.user) + " at " + http::MomentText(job.submitted_ms) + " to the queue " +

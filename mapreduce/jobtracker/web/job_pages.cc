@@ -37,7 +37,9 @@ void AddJobPages(http::HttpServer& server, JobPagesSource source) {
     if (request.path != "/")
       return http::Response::Error(404, "there is no page " + request.path + "; / lists what this server has");
     if (auto elsewhere = redirect(request)) return *std::move(elsewhere);
-    return Html(JobListPage(listing()));
+    const Result<JobSearch> search = ParseJobSearch(request);
+    if (!search.ok()) return http::Response::Error(400, search.status().message());
+    return Html(JobListPage(listing(*search, request.user)));
   });
   server.Route("GET", "/jobs",
                [redirect, record = source.record, now_ms = source.now_ms, stream = source.stream](const http::Request& request) {

@@ -15,7 +15,7 @@ namespace tusk::mr::jobtracker {
 struct JobPagesSource {
   // On a standby, returns the answer that leads to the leader's page. It may be null.
   std::function<std::optional<http::Response>(const http::Request&)> redirect;
-  std::function<JobListing()> listing;
+  std::function<JobListing(const JobSearch& search, const std::string& caller)> listing;
   // Also of jobs that only the history knows. kNotFound, kInvalidArgument; kPermissionDenied if `caller` may not see it.
   std::function<Result<history::JobRecord>(const std::string& id, const std::string& caller)> record;
   std::function<int64_t()> now_ms;

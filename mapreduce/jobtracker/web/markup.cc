@@ -34,4 +34,10 @@ std::string OutcomeHtml(history::Outcome outcome) {
   return word;
 }
 
+std::string KillButton(const history::JobSummary& job) {
+  const std::string id = http::EscapeHtml(job.id);
+  return "<button class=away data-action=jobs/kill data-job=\"" + id + "\" data-name=\"" + http::EscapeHtml(job.name) +
+         "\" aria-label=\"Kill " + id + "\">Kill</button>";
+}
+
 }  // namespace tusk::mr::jobtracker

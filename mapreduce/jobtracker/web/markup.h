@@ -18,5 +18,7 @@ std::string ShareBar(const std::string& label, double share);
 std::string OutcomeHtml(history::Outcome outcome);
 // "12.34%" of the whole.
 std::string PercentOf(double part, double whole);
+// It belongs inside an element of the class console-only.
+std::string KillButton(const history::JobSummary& job);
 
 }  // namespace tusk::mr::jobtracker

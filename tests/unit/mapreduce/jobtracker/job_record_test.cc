@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 
 #include "mapreduce/jobtracker/history_keeper.h"
+#include "mapreduce/jobtracker/pages.h"
 #include "tests/unit/mapreduce/jobtracker/engine_driver.h"
 
 namespace tusk::mr::jobtracker {
@@ -11,6 +12,23 @@ namespace {
 using history::Outcome;
 using ::testing::ElementsAre;
 using State = AttemptUpdate::State;
+
+TEST(JobListing, SearchesAndPagesBeyondTheNewestJobs) {
+  EngineDriver d;
+  JobSpec spec = SpecOf(1, 0);
+  spec.name = "Oldest";
+  spec.user = "ann";
+  const std::string id = d.Submit(spec);
+  for (int i = 0; i < 500; ++i) d.Submit(SpecOf(1, 0, "/out" + std::to_string(i)));
+  EXPECT_EQ(ListJobs(*d.engine, 0, {}, {}).more_jobs, 1u);
+  for (const JobSearch& search : {JobSearch{.text = "oLD"}, {.text = id}, {.user = "ann", .state = "running"}, {.page = 2}}) {
+    const JobListing listing = ListJobs(*d.engine, 0, search, {});
+    ASSERT_EQ(listing.jobs.size(), 1u);
+    EXPECT_EQ(listing.jobs[0].job.id, id);
+    EXPECT_EQ(listing.more_jobs, 0u);
+  }
+  EXPECT_TRUE(ListJobs(*d.engine, 0, {.state = "failed"}, {}).jobs.empty());
+}
 
 TEST(JobRecord, HasEveryAttemptWithItsNodeAndItsEnd) {
   EngineDriver d;
