@@ -18,8 +18,9 @@ struct Explainer {
   const FlowRecord& record;
   const Flow& flow;
   const int64_t now_ms;
+  const Zone& zone;
 
-  std::string Time(int64_t time_s) const { return FormatTime(time_s, *flow.options.zone); }
+  std::string Time(int64_t time_s) const { return FormatTime(time_s, zone); }
   std::string Paused() const { return "the flow is paused; tusk flow resume " + name + " continues it"; }
 
   size_t Count(RunState state) const {
@@ -133,11 +134,13 @@ struct Explainer {
 
 }  // namespace
 
-Result<std::string> Explain(const Scheduler& scheduler, std::string_view flow, std::optional<int64_t> time_s, int64_t now_ms) {
+Result<std::string> Explain(const Scheduler& scheduler, std::string_view flow, std::optional<int64_t> time_s, int64_t now_ms,
+                            const Zone* zone) {
   TUSK_ASSIGN(const FlowRecord* const record, scheduler.Find(flow));
   const Result<FlowPtr> definition = scheduler.Definition(flow);
   if (!definition.ok()) return definition.status().message() + "\nNothing runs until tusk flow add --replace corrects it.\n";
-  const Explainer explainer{scheduler, std::string(flow), *record, **definition, now_ms};
+  const Explainer explainer{
+      scheduler, std::string(flow), *record, **definition, now_ms, zone != nullptr ? *zone : *(*definition)->options.zone};
   if (!time_s) return explainer.FlowLines();
   if (const auto run = record->runs.find(*time_s); run != record->runs.end()) return explainer.RunLines(run->second);
   return explainer.Time(*time_s) + " has no run: " + explainer.Absence(*time_s) + "\n";

@@ -15,7 +15,9 @@
 namespace tusk::flow {
 
 // Returns the lines of `tusk flow why`: about the run at `time_s`, which need not exist, or else about the flow and its open runs.
-Result<std::string> Explain(const Scheduler& scheduler, std::string_view flow, std::optional<int64_t> time_s, int64_t now_ms);
+// Times are written in `zone`, or without one in the flow's.
+Result<std::string> Explain(const Scheduler& scheduler, std::string_view flow, std::optional<int64_t> time_s, int64_t now_ms,
+                            const Zone* zone = nullptr);
 
 bool IsLate(const Run& run, int64_t now_ms);
 

@@ -4,6 +4,7 @@
 
 #include "common/base/units.h"
 #include "common/http/page_frame.h"
+#include "common/http/query_parameters.h"
 #include "common/http/url.h"
 #include "workflow/core/explain.h"
 #include "workflow/page/flow_overview.h"
@@ -18,7 +19,7 @@ namespace {
 
 using http::EscapeHtml;
 
-constexpr size_t kRecentRuns = 10, kGridRuns = 40;
+constexpr size_t kRecentRuns = 10, kGridRuns = 40, kListedFlows = 200;
 
 std::string_view SignOf(std::string_view state) {
   constexpr std::pair<std::string_view, std::string_view> kSigns[] = {
@@ -61,16 +62,35 @@ struct FlowView {
   const std::string& name;
   const FlowRecord& record;
   const int64_t now_ms;
+  const bool is_in_utc;
   const FlowOverview overview = OverviewOf(scheduler, name, record, now_ms);
+  const ZonePtr shown_zone = is_in_utc ? Zone::Utc() : overview.zone;
 
-  std::string Time(int64_t time_s) const { return FormatTime(time_s, *overview.zone); }
+  std::string Time(int64_t time_s) const { return FormatTime(time_s, *shown_zone); }
+  bool ShowsOtherZone() const { return shown_zone->name() != overview.zone->name(); }
   std::string Address() const { return "/flows/" + http::PercentEncode(name, ""); }
   std::string Address(int64_t time_s) const { return Address() + "/" + http::PercentEncode(Time(time_s), ":"); }
   std::string Link() const { return "<a href=\"" + Address() + "\">" + EscapeHtml(name) + "</a>"; }
   std::string Schedule() const {
     if (!overview.flow) return "";
-    return overview.flow->options.schedule.empty() ? "on request"
-                                                   : "<code>" + EscapeHtml(overview.flow->options.schedule) + "</code>";
+    if (overview.flow->options.schedule.empty()) return "on request";
+    return "<code>" + EscapeHtml(overview.flow->options.schedule) + "</code>" +
+           (ShowsOtherZone() ? " in " + EscapeHtml(overview.zone->name()) : "");
+  }
+
+  // Only the console shows the buttons, and its script sends their requests.
+  std::string Button(const std::string& action, const std::string& text, const Run* run = nullptr) const {
+    return "<button data-action=flows/" + action + " data-flow=\"" + EscapeHtml(name) + "\"" +
+           (run == nullptr ? "" : " data-time=" + std::to_string(run->time_s)) + (action == "kill" ? " class=away>" : ">") +
+           text + "</button>";
+  }
+  std::string FlowButtons() const {
+    return Button("run", "Run now") + (record.paused ? Button("resume", "Resume") : Button("pause", "Pause"));
+  }
+  std::string RunButtons(const Run& run) const {
+    if (!HasEnded(run.state)) return Button("kill", "Kill", &run);
+    const bool has_failed = run.state != RunState::kSucceeded && run.state != RunState::kSkipped;
+    return Button("rerun", "Rerun", &run) + (has_failed ? Button("rerun-failed", "Rerun failed steps", &run) : "");
   }
 
   std::string Cell(const Run& run, std::string_view state, const std::string& step = "") const {
@@ -99,7 +119,7 @@ struct FlowView {
   }
 
   std::string Why(std::optional<int64_t> time_s) const {
-    const Result<std::string> text = Explain(scheduler, name, time_s, now_ms);
+    const Result<std::string> text = Explain(scheduler, name, time_s, now_ms, shown_zone.get());
     return "<pre>" + EscapeHtml(text.ok() ? *text : text.status().message()) + "</pre>\n";
   }
 
@@ -133,7 +153,7 @@ struct FlowView {
     const std::vector<const Run*> runs = Latest(kGridRuns, end_s);
     std::string page = "<h1>" + EscapeHtml(name) + " <small>" + std::string(overview.state) + "</small></h1>\n<p>It belongs to " +
                        EscapeHtml(record.owner) + ". Schedule: " + Schedule() + ". Times are in " +
-                       EscapeHtml(overview.zone->name()) + ".</p>\n";
+                       EscapeHtml(shown_zone->name()) + ".</p>\n<div class=\"tools console-only\">" + FlowButtons() + "</div>\n";
     if (overview.flow) page += "<h2>Steps</h2>\n" + StepGraph(*overview.flow, nullptr);
     page += "<h2>Runs</h2>\n" + (runs.empty() ? "<p>There are none.</p>\n" : Grid(runs));
     if (!runs.empty() && runs.front() != &record.runs.begin()->second)
@@ -145,9 +165,13 @@ struct FlowView {
   std::string RunPage(const Run& run) const {
     std::string page =
         "<h1>" + Link() + " at " + Time(run.time_s) + " <small>" + StateText(NameOf(run.state)) + "</small></h1>\n";
+    page += "<div class=\"tools console-only\">" + RunButtons(run) + "</div>\n";
     if (run.state != RunState::kSucceeded) page += Why(run.time_s);
     page += "<table class=pairs>" + TableRow({"Made by", std::string(NameOf(run.cause))}) +
             TableRow({"Reruns", std::to_string(run.reruns)});
+    // The steps get this date as ${day}.
+    if (ShowsOtherZone())
+      page += TableRow({"Day in " + EscapeHtml(overview.zone->name()), FormatTime(run.time_s, *overview.zone).substr(0, 10)});
     if (run.started_ms != 0)
       page +=
           TableRow({"Started", Time(run.started_ms / 1000)}) + TableRow({"Took", Elapsed(run.started_ms, run.ended_ms, now_ms)});
@@ -181,17 +205,32 @@ http::Response FramedPage(const std::string& title, const std::string& main) {
   return response;
 }
 
-http::Response FlowListPage(const Scheduler& scheduler, const std::string& viewer, int64_t now_ms) {
-  std::string rows;
-  for (const auto& [name, record] : scheduler.state().flows) {
-    if (viewer.empty() || record.owner == viewer) rows += FlowView{scheduler, name, record, now_ms}.Row();
+http::Response FlowListPage(const Scheduler& scheduler, const http::Request& request, const std::string& viewer, int64_t now_ms) {
+  const std::string search = http::QueryText(request, "q"), start = http::QueryText(request, "start");
+  const auto& flows = scheduler.state().flows;
+  std::string rows, next;
+  size_t count = 0;
+  for (auto at = flows.lower_bound(start); at != flows.end(); ++at) {
+    const auto& [name, record] = *at;
+    if ((!viewer.empty() && record.owner != viewer) || name.find(search) == std::string::npos) continue;
+    if (++count > kListedFlows) {
+      next = "<p><a href=\"/flows?q=" + http::PercentEncode(search, "") + "&amp;start=" + http::PercentEncode(name, "") +
+             "\">More flows</a></p>\n";
+      break;
+    }
+    rows += FlowView{scheduler, name, record, now_ms, request.query.contains("utc")}.Row();
   }
-  return FramedPage("Flows",
-                    "<h1>Flows</h1>\n" +
-                        (rows.empty() ? std::string(viewer.empty() ? "<p>There are none." : "<p>You own none.") +
-                                            " <code>tusk flow add FILE</code> adds one.</p>\n"
-                                      : ScrollingTable("All flows", "",
-                                                       {"Flow", "Owner", "State", "Schedule", "Next run", "Latest runs"}, rows)));
+  std::string page = "<h1>Flows</h1>\n<form class=\"tools console-only\" role=search><label>Name <input name=q value=\"" +
+                     EscapeHtml(search) + "\"></label><button>Search</button></form>\n";
+  if (!rows.empty()) {
+    page += ScrollingTable("All flows", "", {"Flow", "Owner", "State", "Schedule", "Next run", "Latest runs"}, rows) + next;
+  } else if (!search.empty() || !start.empty()) {
+    page += "<p>None matches.</p>\n";
+  } else {
+    page += std::string(viewer.empty() ? "<p>There are none." : "<p>You own none.") +
+            " <code>tusk flow add FILE</code> adds one.</p>\n";
+  }
+  return FramedPage("Flows", page);
 }
 
 }  // namespace
@@ -199,18 +238,18 @@ http::Response FlowListPage(const Scheduler& scheduler, const std::string& viewe
 std::span<const http::PageFile> FlowPageFiles() { return http::SchedulerPageFiles(); }
 
 http::Response ServeFlows(const Scheduler& scheduler, const http::Request& request, const std::string& viewer, int64_t now_ms) {
-  const auto query = [&request](const char* key) { return request.query.contains(key) ? request.query.find(key)->second : ""; };
-  const bool as_json = query("format") == "json";
+  const bool as_json = http::QueryText(request, "format") == "json";
   const std::string rest = request.path.substr(std::min(request.path.size(), std::string_view("/flows/").size()));
   if (rest.empty())
-    return as_json ? http::Response::Json(FlowsJson(scheduler, viewer, now_ms)) : FlowListPage(scheduler, viewer, now_ms);
+    return as_json ? http::Response::Json(FlowsJson(scheduler, viewer, now_ms))
+                   : FlowListPage(scheduler, request, viewer, now_ms);
 
   const std::string name = rest.substr(0, rest.find('/')), time = rest.substr(std::min(name.size() + 1, rest.size()));
   const auto found = scheduler.state().flows.find(name);
   if (found == scheduler.state().flows.end() || (!viewer.empty() && found->second.owner != viewer))
     return http::Response::Error(404, "there is no flow " + name + " that you may see; /flows lists them");
-  const FlowView view{scheduler, name, found->second, now_ms};
-  const std::string written = time.empty() ? query("before") : time;
+  const FlowView view{scheduler, name, found->second, now_ms, request.query.contains("utc")};
+  const std::string written = time.empty() ? http::QueryText(request, "before") : time;
   const Result<TimeSpan> span = written.empty() ? TimeSpan{kEndOfTime, kEndOfTime} : ParseTime(written, *view.overview.zone);
   if (!span.ok()) return http::Response::Error(400, span.status().message());
   const auto run = found->second.runs.lower_bound(span->begin_s);

@@ -19,7 +19,8 @@ namespace tusk::flow {
 std::span<const http::PageFile> FlowPageFiles();
 
 // Answers GET for /flows, /flows/NAME and /flows/NAME/TIME, as JSON if the query has format=json. In a secured cluster, `viewer` is
-// the user whose flows alone are shown. It is empty for a user who may see all.
+// the user whose flows alone are shown. It is empty for a user who may see all. With the parameter utc, a page has its times in
+// UTC instead of each flow's zone.
 http::Response ServeFlows(const Scheduler& scheduler, const http::Request& request, const std::string& viewer, int64_t now_ms);
 
 // These return the same JSON. The second has the runs' steps only if it is given a time.

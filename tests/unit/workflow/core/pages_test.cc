@@ -40,6 +40,16 @@ TEST_F(FlowPagesTest, HideTheFlowsOfOtherUsers) {
   EXPECT_EQ(Get("/flows/f", "bob", "json").status, 404);
 }
 
+TEST_F(FlowPagesTest, ListManyFlowsInPages) {
+  for (int i = 100; i < 300; ++i) Add("step.a.run = 'true'\n", {.name = "g" + std::to_string(i), .owner = "ann"});
+  EXPECT_THAT(Get("/flows", "ann").body,
+              testing::AllOf(HasSubstr("/flows/g298"), Not(HasSubstr("/flows/g299")), HasSubstr("start=g299")));
+  for (const char* parameter : {"start", "q"}) {
+    const std::string page = ServeFlows(*scheduler_, {"GET", "/flows", {{parameter, "g299"}}, {}, "", ""}, "ann", now_ms_).body;
+    EXPECT_THAT(page, testing::AllOf(HasSubstr("/flows/g299"), Not(HasSubstr("/flows/g298"))));
+  }
+}
+
 TEST_F(FlowPagesTest, MetricsCountFailedAndLateRunsUntilTheyAreRepaired) {
   observe::Metrics metrics;
   FlowMetrics flow_metrics(&metrics);
