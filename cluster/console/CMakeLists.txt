@@ -14,6 +14,6 @@ if(NOT tabulator_script)
   return()
 endif()
 
-foreach(module web pages sql daemons rates command)
+foreach(module web pages sql daemons operations rates command)
   add_subdirectory(${module})
 endforeach()

@@ -19,7 +19,7 @@ MODULES = {
     "ingest": ["protocol", "client", "load", "collect", "databases", "write_api", "command", "examples"],
     "workflow": ["protocol", "schedule", "model", "toml", "core", "plan", "page", "client", "steps", "oozie", "daemon", "command",
                  "examples"],
-    "cluster/console": ["protocol", "web", "pages", "sql", "daemons", "rates", "command"],
+    "cluster/console": ["protocol", "web", "pages", "sql", "daemons", "operations", "rates", "command"],
 }
 
 # The parts of a stream's runtime. The other subdirectories of datastream hold templates, which all of them use.
@@ -50,6 +50,7 @@ PUBLIC_PATHS = (
     "sqlgateway/storage/catalog/file_names.h",
     "mapreduce/submit/client_config.h",
     "mapreduce/datastream/stream_connector.h",
+    "tablets/model/escaped_bytes.h",
     "tablets/model/key_range.h",
     "tablets/model/limits.h",
     "sqlgateway/execution/engine/copy_source.h",

@@ -1,2 +1,2 @@
 tusk_library(console_command SOURCES commands.cc
-  DEPS tusk::console_pages tusk::console_rates tusk::console_sql tusk::common_cli tusk::common_config)
+  DEPS tusk::console_operations tusk::console_pages tusk::console_rates tusk::console_sql tusk::common_cli tusk::common_config)

@@ -5,6 +5,7 @@
 #include "cluster/console/daemons/daemon_routes.h"
 #include "cluster/console/daemons/health.h"
 #include "cluster/console/daemons/stream_lineage.h"
+#include "cluster/console/operations/operation_routes.h"
 #include "cluster/console/pages/files.h"
 #include "cluster/console/protocol/settings.h"
 #include "cluster/console/rates/sampler.h"
@@ -52,6 +53,9 @@ class ConsoleDaemon {
     AddConsoleFiles(server_);
     AddScriptViews(routes_);
     AddDaemonRoutes(routes_, directory_);
+    AddActionRoutes(routes_, config_, directory_);
+    AddRowRoutes(routes_, config_, directory_);
+    AddZnodeRoutes(routes_, config_, directory_);
     AddApiRoutes();
     TUSK_ASSIGN(stop_sql_, AddSqlRoutes(routes_, config_));
     TUSK_ASSIGN(dfs::ClientOptions files, dfs::ClientOptions::FromConfig(config_));

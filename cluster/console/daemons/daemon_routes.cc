@@ -76,7 +76,9 @@ void AddDaemonRoutes(Routes& routes, DaemonDirectory& directory) {
     return Forward(daemons, {"jobtracker", is_list ? "/" : request.path, "/jobs", "Jobs"}, request, caller);
   });
   add_page("/flows", [](DaemonDirectory& daemons, const http::Request& request, const Caller& caller) {
-    return Forward(daemons, {"scheduler", request.path, "/flows", "Workflows"}, request, caller);
+    http::Request in_utc = request;
+    in_utc.query.emplace("utc", "");
+    return Forward(daemons, {"scheduler", request.path, "/flows", "Workflows"}, in_utc, caller);
   });
   add_page("/daemons", ServeDaemonPath);
   routes.Stream("GET", "/assets", [&directory](http::Exchange& exchange, const Caller& caller) {

@@ -17,12 +17,8 @@ constexpr size_t kUploadPieceBytes = 256 << 10;
 
 Result<http::ClientConnection> ConnectAsUser(const Daemon& daemon, const Caller& caller, std::chrono::milliseconds timeout) {
   std::optional<net::ScopedCredentials> scope;
-  if (net::WireSecurity::InUse() != nullptr && !caller.is_daemon) {
-    net::WireSecurity::Credentials credentials;
-    TUSK_ASSIGN(credentials.token, net::ParseToken(caller.token));
-    TUSK_ASSIGN(auto security, net::WireSecurity::Make(credentials));
-    scope.emplace(std::move(security));
-  }
+  TUSK_ASSIGN(auto credentials, CredentialsOf(caller));
+  if (credentials != nullptr) scope.emplace(std::move(credentials));
   return http::ClientConnection::Open(
       daemon.pages,
       {.connect_timeout = kForwardConnectTimeout, .idle_timeout = timeout, .authenticate = true, .streams_only_success = true});
@@ -84,6 +80,13 @@ Status PassWebHdfs(http::Exchange& exchange, http::ClientConnection& connection,
 }
 
 }  // namespace
+
+Result<std::shared_ptr<const net::WireSecurity>> CredentialsOf(const Caller& caller) {
+  if (net::WireSecurity::InUse() == nullptr || caller.is_daemon) return std::shared_ptr<const net::WireSecurity>();
+  net::WireSecurity::Credentials credentials;
+  TUSK_ASSIGN(credentials.token, net::ParseToken(caller.token));
+  return net::WireSecurity::Make(credentials);
+}
 
 std::string EncodeTarget(const std::string& path, const std::multimap<std::string, std::string>& query) {
   std::string target = http::PercentEncode(path, "/");

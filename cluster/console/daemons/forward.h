@@ -5,14 +5,19 @@
 // Thread: any; blocks.
 #pragma once
 
+#include <memory>
 #include <string>
 #include <vector>
 
 #include "cluster/console/protocol/cluster_probes.h"
 #include "cluster/console/web/caller.h"
 #include "common/http/http_client.h"
+#include "common/net/wire_security.h"
 
 namespace tusk::console {
+
+// Returns null in a cluster that is not secured, and for a caller who has proved to be a daemon.
+Result<std::shared_ptr<const net::WireSecurity>> CredentialsOf(const Caller& caller);
 
 // Returns the path and the query, encoded again.
 std::string EncodeTarget(const std::string& path, const std::multimap<std::string, std::string>& query);

@@ -1,4 +1,5 @@
 // The user's name in the header of every view. In a cluster that is not secured, its button changes the name.
+import './console_actions.js';
 import { h } from './page.js';
 
 const header = document.querySelector('body > header');
@@ -31,5 +32,5 @@ function chooseUser() {
   name.select();
 }
 
-header.append(secured ? h('span', { class: 'user end muted' }, `You are ${user}`)
-  : h('button', { class: 'user plain end', onclick: chooseUser }, `You are ${user}`));
+header.append(secured ? h('span', { class: 'user muted' }, `You are ${user}`)
+  : h('button', { class: 'user plain', onclick: chooseUser }, `You are ${user}`));

@@ -1,6 +1,6 @@
 // The coordination service: its leader, its members and how much it holds.
 import { bytes } from './page.js';
-import { figures, live, note, notes, show, statusOf, table } from './live_view.js';
+import { figures, live, note, notes, show, statusOf, table, tabs } from './live_view.js';
 import { rateCharts } from './rate_charts.js';
 
 async function load() {
@@ -16,4 +16,4 @@ async function load() {
   ];
 }
 
-show('Coordination', live(load), rateCharts('coordination_requests'));
+show('Coordination', tabs(['/coordination', 'Service'], ['/znodes', 'Znodes']), live(load), rateCharts('coordination_requests'));

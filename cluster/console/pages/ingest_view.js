@@ -10,7 +10,7 @@ async function load() {
   const status = await statusOf('ingest');
   const failing = status.tables.filter((entry) => entry.problem);
   return [
-    notes(failing.length === 0 && note('good', `It takes rows at ${status.address}.`, `${many(status.connections, 'connection is', 'connections are')} open.`),
+    notes(note(failing.length === 0 ? 'good' : 'advice', `It takes rows at ${status.address}.`, `${many(status.connections, 'connection is', 'connections are')} open.`),
       failing.map((entry) => note('bad', `${nameOf(entry)} has a problem.`, entry.problem))),
     figures(['rows since its start', status.rows], ['written', bytes(status.written_bytes)], ['not yet flushed', bytes(status.backlog_bytes)],
       ['dead letters', status.dead_letters], ['refused appends', status.refused_appends]),

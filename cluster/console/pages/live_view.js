@@ -5,10 +5,10 @@ const kEveryMs = 5000;
 const kMaxRows = 500;
 
 // A failure is an Error with the server's sentence and its `status`.
-export async function getJson(address) {
+export async function getJson(address, options) {
   let answer;
   try {
-    answer = await fetch(address, { cache: 'no-store' });
+    answer = await fetch(address, { cache: 'no-store', ...options });
   } catch {
     throw new Error('The console does not answer.');
   }

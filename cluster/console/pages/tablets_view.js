@@ -1,7 +1,9 @@
 // The sorted tables that the user may read, put together from the status of all tablet servers.
 import { bytes, count, h, many } from './page.js';
+import { addressOf, field, query, searchForm } from './browsing.js';
 import { colored, getJson, live, note, notes, show, statusOf, table } from './live_view.js';
 import { rateCharts } from './rate_charts.js';
+import { showRows } from './row_browser.js';
 
 const sum = (list, field) => list.reduce((total, one) => total + one[field], 0);
 
@@ -27,12 +29,13 @@ async function load() {
   return [
     notes(found.length > 0 ? found : note('good', 'All tablets are served.')),
     table('Tables', [
-      ['Table', (one) => one.table],
+      ['Table', (one) => h('a', { href: addressOf({ table: one.table }) }, one.table)],
       ['Owner', (one) => one.owner],
       ['Tablets', (one) => [count(one.tablets), one.unassigned > 0 && h('small', { class: 'warn' }, `${one.unassigned} without a server`)], 'n'],
       ['Size', (one) => bytes(sum(tabletsOf.get(one.table), 'bytes')), 'n'],
       ['Requests a second', (one) => count(sum(tabletsOf.get(one.table), 'requests_per_second')), 'n'],
-    ], any.tables, 'There is no table that you may read. `tusk tablets create` makes one.'),
+    ], any.tables.filter((one) => one.table.includes(query.q ?? '')),
+    query.q ? 'No table that you may read matches.' : 'There is no table that you may read. `tusk tablets create` makes one.'),
     hot.length > 0 && table('Hot tablets', [['Table', (one) => one.table], ['First key', (one) => one.start, 'text'], ['Hot row', (one) => one.hot_row, 'text'],
       ['Server', (one) => one.server], ['Requests a second', (one) => count(one.requests_per_second), 'n']], hot, ''),
     table('Servers', [
@@ -43,4 +46,5 @@ async function load() {
   ];
 }
 
-show('Sorted tables', live(load), rateCharts('tablet_reads', 'tablet_changes'));
+if (query.table) showRows();
+else show('Sorted tables', searchForm('Tables', 'Search', field('Name', 'q')), live(load), rateCharts('tablet_reads', 'tablet_changes'));

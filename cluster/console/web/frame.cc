@@ -30,6 +30,7 @@ constexpr ScriptView kScriptViews[] = {
     {"/ingest", "Ingest", "/streams", "ingest_view.js", ""},
     {"/sorted-tables", "Sorted tables", "/sorted-tables", "tablets_view.js", ""},
     {"/coordination", "Coordination", "/coordination", "coordination_view.js", ""},
+    {"/znodes", "Znodes", "/coordination", "znodes_view.js", ""},
     {"/sql", "SQL", "/sql", "sql_editor.js", "codemirror.css show-hint.css tabulator.css sql.css"},
     {"/tables", "Tables", "/tables", "sql_catalog.js", "tabulator.css sql.css"},
     {"/lineage", "Lineage", "/lineage", "lineage_view.js", "lineage.css"},
@@ -49,7 +50,7 @@ std::string ConsoleHeader(std::string_view section, const Caller& caller) {
     header.append("<li><a href=\"").append(address).append(address == section ? "\" aria-current=page>" : "\">");
     header.append(text).append("</a></li>");
   }
-  return header + "</ul></nav></header>";
+  return header + "</ul></nav><small class=end>Times in UTC</small></header>";
 }
 
 std::string WholePage(std::string_view title, const std::string& head, const std::string& header, const std::string& main) {
