@@ -60,6 +60,8 @@ testIf(process.env.TABLETS, 'the console lists sorted tables with the tablets of
   await page.getByText('All tablets are served.').waitFor();
   assert.equal(await page.getByRole('row', { name: /tabletserver ready/ }).count(), 3);
   await assertReadable(page, 'sorted-tables');
+  await page.getByRole('link', { name: 'console_rows' }).click();
+  await page.getByText('The table has no rows.').waitFor();
 });
 
 testIf(process.env.FLOWS, 'the console shows a flow', async (session) => {
@@ -71,10 +73,14 @@ testIf(process.env.FLOWS, 'the console shows a flow', async (session) => {
   await page.locator('svg.steps').waitFor();
   assert.equal(page.url(), `${consoleUrl}/flows/monthly`);
   await assertReadable(page, 'flow');
+  await page.getByRole('button', { name: 'Pause' }).click();
+  await page.getByRole('button', { name: 'Resume' }).waitFor();
 });
 
 test('the console shows the coordination service', async (session) => {
   const page = await session.open(`${consoleUrl}/coordination`);
   await page.getByRole('row', { name: `${subnet}.253:2888 1 leader ${subnet}.253:2181` }).waitFor();
   await assertReadable(page, 'coordination');
+  await page.getByRole('link', { name: 'Znodes' }).click();
+  await page.getByRole('link', { name: 'zookeeper' }).waitFor();
 });

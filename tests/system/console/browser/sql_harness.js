@@ -17,12 +17,9 @@ function tokenFile(user) {
   return file;
 }
 
-const environmentOf = (user) => ({ ...process.env, TUSK_SECURITY_TOKEN_FILE: tokenFile(user) });
-const tuskAs = (user, ...words) => execFileSync(process.env.TUSK, words, { encoding: 'utf8', stdio: 'pipe', env: environmentOf(user) });
-
 // Runs a script without the console, and returns its rows as lines.
 const sqlAs = (user, script) => execFileSync(process.env.TUSK, ['sql', '-qAt', '-v', 'ON_ERROR_STOP=1'], {
-  input: script, encoding: 'utf8', stdio: 'pipe', env: environmentOf(user),
+  input: script, encoding: 'utf8', stdio: 'pipe', env: { ...process.env, TUSK_SECURITY_TOKEN_FILE: tokenFile(user) },
 }).trimEnd();
 
 // A new browser, which finds the tabs that the user has stored. It is not closed while it stores one, which could reach the next test.
@@ -111,5 +108,5 @@ const alertText = (page) => page.getByRole('alert').first().textContent();
 
 module.exports = {
   alertText, chartOf, downloadedCsv, dropFile, editorText, ended, gridRows, nameAndConfirm, openAs, reopenAs, run, showTab, sqlAs, stored,
-  treeItem, tuskAs, write,
+  tokenFile, treeItem, write,
 };
