@@ -43,7 +43,7 @@ FlowConditions ConditionsOfFlows(const Scheduler& scheduler, const std::string& 
     FlowCondition condition{name, record.owner, overview.flow, std::string(StateForLineage(failure, overview))};
     condition.why = failure != nullptr && condition.state == "failed"
                         ? "Run " + FormatTime(failure->time_s, *Zone::Utc()) + ": " + failure->message
-                        : Explain(scheduler, name, std::nullopt, now_ms).value();
+                        : Explain(scheduler, name, std::nullopt, now_ms, Zone::Utc().get()).value();
     for (const auto& [time_s, run] : record.runs) {
       if (run.state == RunState::kSucceeded) condition.succeeded_ms = std::max(condition.succeeded_ms, run.ended_ms);
     }

@@ -4,8 +4,9 @@
 
 #include "cluster/console/daemons/daemon_routes.h"
 #include "cluster/console/daemons/health.h"
-#include "cluster/console/daemons/stream_lineage.h"
+#include "cluster/console/operations/json_route.h"
 #include "cluster/console/operations/operation_routes.h"
+#include "cluster/console/operations/stream_lineage.h"
 #include "cluster/console/pages/files.h"
 #include "cluster/console/protocol/settings.h"
 #include "cluster/console/rates/sampler.h"
@@ -79,16 +80,12 @@ class ConsoleDaemon {
   }
 
   void AddApiRoutes() {
-    routes_.Stream("GET", "/api/health", [this](http::Exchange& exchange, const Caller& caller) {
-      auto response = http::Response::Json(CheckupJson(checkups_.Latest(), ViewerOf(caller).is_administrator));
-      response.headers["Cache-Control"] = "no-store";
-      static_cast<void>(exchange.Answer(std::move(response)));
+    AddJsonRoute(routes_, "GET", "/api/health", [this](const http::Request&, const Caller& caller) {
+      return CheckupJson(checkups_.Latest(), ViewerOf(caller).is_administrator);
     });
-    routes_.Stream("GET", "/api/backups", [this](http::Exchange& exchange, const Caller& caller) {
-      auto response = ViewerOf(caller).is_administrator ? http::Response::Json(probes_.list_backups())
-                                                        : http::Response::Error(403, "Only administrators may see the backups.");
-      response.headers["Cache-Control"] = "no-store";
-      static_cast<void>(exchange.Answer(std::move(response)));
+    AddJsonRoute(routes_, "GET", "/api/backups", [this](const http::Request&, const Caller& caller) -> Result<std::string> {
+      if (!ViewerOf(caller).is_administrator) return Status(Code::kPermissionDenied, "Only administrators may see the backups.");
+      return probes_.list_backups();
     });
     routes_.Route("GET", "/api/rates", [this](const http::Request& request, const Caller& caller) {
       std::vector<std::string> charts;

@@ -1,2 +1,2 @@
-tusk_library(console_daemons SOURCES daemon_routes.cc directory.cc forward.cc health.cc stream_lineage.cc
-  DEPS tusk::console_web tusk::common_http_client tusk::common_json tusk::common_text tusk::dfs_client)
+tusk_library(console_daemons SOURCES daemon_routes.cc directory.cc forward.cc health.cc
+  DEPS tusk::console_web tusk::common_http_client tusk::common_text)

@@ -1,6 +1,7 @@
 // The view /lineage: the data's path through the whole cluster, or to and from the node that the address names.
 import { count, h } from './page.js';
 import { getJson, live, note, notes, show, withCommands } from './live_view.js';
+import { field, searchForm } from './browsing.js';
 import { drawing } from './lineage_drawing.js';
 import { addFreshness, affectedNodes, isFault, worstFirst } from './lineage_freshness.js';
 import { Graph, parseTableName, reachable } from './lineage_graph.js';
@@ -71,12 +72,6 @@ async function load() {
   ];
 }
 
-// The page's security policy lets no form be sent.
-function submit(event) {
-  event.preventDefault();
-  location.search = new URLSearchParams(new FormData(event.target));
-}
-
-show('Lineage', h('form', { class: 'tools', role: 'search', onsubmit: submit },
-  h('input', { type: 'search', name: 'search', value: search, 'aria-label': 'Table, view, flow or stream', placeholder: 'Table, view, flow or stream' }),
-  h('button', null, 'Search'), location.search && h('a', { href: '/lineage' }, 'Show everything')), live(load));
+const form = searchForm('Lineage', 'Search', field('Table, view, flow or stream', 'search', { type: 'search' }));
+if (location.search) form.append(h('a', { href: '/lineage' }, 'Show everything'));
+show('Lineage', form, live(load));

@@ -6,7 +6,8 @@ const fs = require('node:fs');
 const path = require('node:path');
 const { assertReadable, consoleUrl, program } = require('./console_harness.js');
 const { eventually, me, runAll, settled, test, tusk } = require('./harness.js');
-const { reopenAs, showTab, sqlAs, tuskAs } = require('./sql_harness.js');
+const { addFlow, tuskAs } = require('./operations_harness.js');
+const { reopenAs, showTab, sqlAs } = require('./sql_harness.js');
 
 const kMarkup = '<img src=x onerror=alert(1)>';
 const verdict = (page) => page.locator('.notes strong').allTextContents();
@@ -25,12 +26,6 @@ const reloadUntil = (page, sentence) => eventually(`the page says: ${sentence}`,
   await settled(page);
   return (await verdict(page))[0] === sentence;
 });
-
-function addFlow(user, name, text) {
-  const file = path.join(process.env.WORK, `${name}.toml`);
-  fs.writeFileSync(file, text);
-  tuskAs(user, 'flow', 'add', file);
-}
 
 test('the graph leads from a stale table to the flow that failed, which only its owner sees', async (session) => {
   sqlAs('ann', `CREATE TABLE raw AS SELECT '${kMarkup}'::text AS amount; CREATE TABLE rates AS SELECT 2 AS rate; CREATE TABLE daily (total int);

@@ -1,4 +1,4 @@
-#include "cluster/console/daemons/stream_lineage.h"
+#include "cluster/console/operations/stream_lineage.h"
 
 #include <boost/json.hpp>
 #include <map>
@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "cluster/console/daemons/forward.h"
+#include "cluster/console/operations/json_route.h"
 #include "cluster/console/web/user_files.h"
 #include "common/base/try.h"
 #include "common/text/ascii.h"
@@ -109,23 +110,18 @@ class StreamSurvey {
   uint64_t hidden_ = 0;
 };
 
-http::Response ServeStreamLineage(DaemonDirectory& directory, dfs::Users& users, const Caller& caller) {
-  std::vector<Daemon> jobtrackers = directory.Find("jobtracker");
-  if (jobtrackers.empty()) return http::Response::Error(404, DescribeMissingService("jobtracker", directory.is_local()));
-  const auto files = users.Find(caller.user);
-  const auto streams = files.ok() ? StreamSurvey(std::move(jobtrackers), **files, caller).Run() : files.status();
-  return streams.ok() ? http::Response::Json(*streams) : http::Response::Error(503, streams.status().message());
-}
-
 }  // namespace
 
 void AddStreamLineageRoute(Routes& routes, DaemonDirectory& directory, dfs::ClientOptions options) {
   const auto users = std::make_shared<dfs::Users>(ConnectAsUsers(std::move(options)));
-  routes.Stream("GET", "/api/stream-lineage", [&directory, users](http::Exchange& exchange, const Caller& caller) {
-    http::Response response = ServeStreamLineage(directory, *users, caller);
-    response.headers["Cache-Control"] = "no-store";
-    static_cast<void>(exchange.Answer(std::move(response)));
-  });
+  AddJsonRoute(routes, "GET", "/api/stream-lineage",
+               [&directory, users](const http::Request&, const Caller& caller) -> Result<std::string> {
+                 TUSK_TRY(RequireService(directory, "jobtracker"));
+                 const auto files = users->Find(caller.user);
+                 auto streams = files.ok() ? StreamSurvey(directory.Find("jobtracker"), **files, caller).Run() : files.status();
+                 // To the page, kNotFound means that the cluster has no streams.
+                 return streams.ok() ? std::move(streams) : Unavailable(streams.status().message());
+               });
 }
 
 }  // namespace tusk::console
