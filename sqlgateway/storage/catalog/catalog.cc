@@ -19,11 +19,14 @@ const std::string kTemporaryFolder = ".temporary-", kNoTemporary = ".temporary",
 constexpr int64_t kDayMillis = 24 * 3600 * 1000;
 constexpr std::string_view kComment = "user.comment";  // attribute of a schema's folder
 constexpr uint64_t kMaxDefinitionBytes = 16 << 20;
-constexpr size_t kMaxKept = 10'000;
+constexpr size_t kMaxKept = 10'000, kMaxKeptDefinitions = 100'000;
 
 // PostgreSQL keeps those below 16,384 for itself.
 uint32_t OidOf(const dfs::FileStatus& status) { return 16'384 + static_cast<uint32_t>(status.inode.value() % 4'000'000'000u); }
 std::string NameOf(const dfs::FileStatus& status) { return status.path.substr(status.path.rfind('/') + 1); }
+
+// Whoever has got the status could reach the file.
+bool IsReadableByAll(const dfs::FileStatus& status) { return !status.has_acl && (status.mode & 0444) == 0444; }
 
 bool FitsAFile(const std::string& name) {
   return !name.empty() && FileNameOf(name).size() <= dfs::kMaxNameBytes && name.find('\0') == name.npos;
@@ -129,12 +132,12 @@ Result<Relation> Catalog::FromStatus(const std::string& schema, const dfs::FileS
     auto definition = ParseDefinition(text);
     if (!definition.ok()) return definition.status().WithContext(status.path);
     kept = {status.modified_ms, std::make_shared<const Definition>(std::move(*definition))};
-  } else {
+  } else if (!IsReadableByAll(status)) {
     TUSK_TRY(files_->CheckAccess(status.path, kRead));  // another user may have read it
   }
   relation.definition = kept.definition;
   if (kept.definition->kind == Definition::Kind::kTable) relation.folder = kept.definition->location;
-  if (definitions_.size() > kMaxKept) definitions_.clear();
+  if (definitions_.size() > kMaxKeptDefinitions) definitions_.clear();
   return relation;
 }
 

@@ -1,7 +1,10 @@
 #include "sqlgateway/server/worker/system/lineage_tables.h"
 
 #include <algorithm>
+#include <memory>
 #include <set>
+#include <unordered_map>
+#include <utility>
 
 #include "sqlgateway/execution/warehouse/engine_calls.h"
 #include "sqlgateway/execution/warehouse/foreign_tables.h"
@@ -16,9 +19,23 @@ namespace {
 
 constexpr int64_t kMaxCommitsWithoutChange = 100;
 
+// The relations that each query names. Parsing would take most of the time of a scan, so they are kept until the next one.
+using NamesByQuery = std::unordered_map<std::string, std::set<dialect::Name>>;
+
+std::set<dialect::Name> RelationsInQuery(const std::string& query) {
+  std::set<dialect::Name> names;
+  for (const dialect::Reference& reference : dialect::ReferencesIn(query)) {
+    const dialect::Name& name = reference.name;
+    if (reference.kind == dialect::Reference::Kind::kRelation && dialect::SystemRelation(name.schema, name.name).empty())
+      names.insert(name);
+  }
+  return names;
+}
+
 class SourceRows {
  public:
-  explicit SourceRows(warehouse::NameResolver& names) : names_(names) {}
+  SourceRows(warehouse::NameResolver& names, NamesByQuery& parsed)
+      : names_(names), earlier_(std::exchange(parsed, {})), parsed_(parsed) {}
   CatalogRows Take() { return std::move(rows_); }
 
   void AddRelation(const catalog::Relation& reader, const dialect::Name& source) {
@@ -29,10 +46,9 @@ class SourceRows {
   }
   void AddQuery(const catalog::Relation& view, const std::string& query, const std::string& search_path) {
     std::set<dialect::Name> sources;
-    for (const dialect::Reference& reference : dialect::ReferencesIn(query)) {
-      dialect::Name name = reference.name;
-      if (reference.kind != dialect::Reference::Kind::kRelation || !dialect::SystemRelation(name.schema, name.name).empty())
-        continue;
+    parsed_.insert(earlier_.extract(query));
+    if (!parsed_.contains(query)) parsed_.emplace(query, RelationsInQuery(query));
+    for (dialect::Name name : parsed_.at(query)) {
       if (name.name.starts_with("dfs://")) {
         AddLocation(view, name.name);
         continue;
@@ -50,12 +66,14 @@ class SourceRows {
   }
 
   warehouse::NameResolver& names_;
+  NamesByQuery earlier_;
+  NamesByQuery& parsed_;
   CatalogRows rows_;
 };
 
 // Unlike pg_depend, this reads only the logs of tables that refer to other objects.
-CatalogRows RelationSourceRows(SystemCatalog& catalog, const engine::VirtualScan&) {
-  SourceRows rows(catalog.names());
+CatalogRows RelationSourceRows(SystemCatalog& catalog, NamesByQuery& parsed) {
+  SourceRows rows(catalog.names(), parsed);
   for (const catalog::Relation& relation : catalog.names().All()) {
     if (relation.Is(catalog::Definition::Kind::kView))
       rows.AddQuery(relation, relation.definition->text, relation.definition->search_path);
@@ -117,7 +135,9 @@ CatalogRows RelationChangeRows(SystemCatalog& catalog, const engine::VirtualScan
 void AddLineageTables(CatalogRegistry& registry) {
   registry.AddTable("tusk_relation_sources",
                     "schema_name VARCHAR, name VARCHAR, source_schema VARCHAR, source_name VARCHAR, source_location VARCHAR", {},
-                    RelationSourceRows);
+                    [parsed = std::make_shared<NamesByQuery>()](SystemCatalog& catalog, const engine::VirtualScan&) {
+                      return RelationSourceRows(catalog, *parsed);
+                    });
   registry.AddTable("tusk_relation_changes",
                     "schema_name VARCHAR, name VARCHAR, kind VARCHAR, time_ms BIGINT, operation VARCHAR, user_name VARCHAR",
                     {"schema_name", "name"}, RelationChangeRows);
