@@ -11,6 +11,7 @@ const [consoleUrl, part] = process.argv.slice(2);
 const kViews = {
   jobs: [
     { name: 'the jobs', path: '/jobs', shown: 'table.jobs' },
+    { name: 'a search of the jobs', path: '/jobs?q=99', shown: 'table.jobs' },
     { name: 'health', path: '/', shown: '.notes' },
     { name: 'the nodes', path: '/nodes', shown: '.listed' },
     { name: 'the files', path: '/explorer', shown: '.listing' },
@@ -18,10 +19,24 @@ const kViews = {
     { name: 'the SQL gateway', path: '/gateway', shown: '.figures' },
     { name: 'coordination', path: '/coordination', shown: '.figures' },
   ],
+  views: [
+    { name: 'the catalog of views', path: '/tables', shown: '[role=treeitem].table' },
+    { name: 'the lineage of a view', path: '/lineage?schema=many&name=v09999', shown: '.box' },
+    { name: 'the lineage of all views', path: '/lineage', shown: '.box' },
+  ],
+  flows: [
+    { name: 'the flows', path: '/flows', shown: 'table' },
+    { name: 'the lineage of all flows', path: '/lineage', shown: '.box' },
+  ],
+  keys: [
+    { name: 'the znodes', path: '/znodes?path=/many', shown: '.pager a' },
+    { name: 'the rows of a sorted table', path: '/sorted-tables?table=many', shown: '.pager a' },
+  ],
   tables: [
     { name: 'the editor', path: '/sql', shown: '[role=treeitem].table' },
     { name: 'the catalog', path: '/tables', shown: '[role=treeitem].table' },
     { name: 'a table in the schema of 10,000', path: '/tables?schema=many&name=t09999', shown: '.sql-table td' },
+    { name: 'the lineage of a table', path: '/lineage?schema=many&name=t09999', shown: '.box' },
     { name: 'a search of all tables', path: '/tables', shown: '[role=treeitem][title=t09999]', act: (page) => page.getByRole('searchbox').fill('9999') },
     {
       name: 'the first completion of a table', path: '/sql', shown: '.CodeMirror-hint', prepare: (page) => page.keyboard.insertText('TABLE many.'),
