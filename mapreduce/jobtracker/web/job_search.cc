@@ -19,7 +19,8 @@ constexpr size_t kMaxSearchBytes = 256;
 bool JobSearch::Matches(std::string_view id, std::string_view name, std::string_view owner, history::Outcome outcome) const {
   if ((!user.empty() && user != owner) || (!state.empty() && !text::EqualsIgnoreCase(state, OutcomeName(outcome)))) return false;
   const auto has_text = [this](std::string_view field) {
-    return !std::ranges::search(field, text, [](char a, char b) { return text::ToLower(a) == text::ToLower(b); }).empty();
+    const auto same_letter = [](char a, char b) { return text::ToLower(a) == text::ToLower(b); };
+    return std::search(field.begin(), field.end(), text.begin(), text.end(), same_letter) != field.end();
   };
   return text.empty() || has_text(name) || has_text(id) || has_text(owner);
 }
