@@ -15,6 +15,8 @@ async function streams() {
     ['Records', (stream) => stream.records !== undefined && count(stream.records), 'n'],
     ['Watermark lag', (stream) => stream.lag_ms !== undefined && seconds(stream.lag_ms / 1000), 'n'],
     ['Submitted', (stream) => moment(stream.submitted_ms)],
+    ['Action', ({ id, name, state }) => state !== 'hidden'
+      && h('button', { class: 'away console-only', 'aria-label': `Kill ${id}`, 'data-action': 'jobs/kill', 'data-job': id, 'data-name': name }, 'Kill')],
   ], all, 'No stream runs. `tusk stream submit` starts one, and those that have ended are under Jobs.');
 }
 

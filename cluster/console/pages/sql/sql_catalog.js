@@ -1,5 +1,5 @@
 // The view /tables: the tree of tables, and the columns, sample rows, versions and privileges of the one that the address names.
-import { bytes, count, h } from './page.js';
+import { bytes, count, h, time } from './page.js';
 import { get } from './sql_api.js';
 import { openInEditor } from './sql_draft.js';
 import { gridWithTools } from './sql_grid_tools.js';
@@ -36,8 +36,8 @@ async function versionList(relation) {
   const { versions } = await get('/catalog/versions', relation);
   if (versions.length === 0) return nothing('Only tables with a Delta log have versions.');
   const query = (version) => openInEditor(selectFrom({ ...relation, name: `${relation.name}@${version}` }));
-  return h('div', null, table('Versions', ['Version', 'Time', 'Operation', 'User', ['Editor', 'n']], versions.map(({ version, time, operation, user }) => [
-    version, time, operation, user, h('button', { class: 'plain', 'aria-label': `Query version ${version}`, onclick: () => query(version) }, 'Query')])),
+  return h('div', null, table('Versions', ['Version', 'Time', 'Operation', 'User', ['Editor', 'n']], versions.map(({ version, time_ms: ms, operation, user }) => [
+    version, ms && time(Number(ms)), operation, user, h('button', { class: 'plain', 'aria-label': `Query version ${version}`, onclick: () => query(version) }, 'Query')])),
   Number(versions.at(-1).version) > 0 && nothing('Older versions are not listed.'));
 }
 

@@ -6,7 +6,7 @@ const fs = require('node:fs');
 const path = require('node:path');
 const { assertReadable, consoleUrl, program } = require('./console_harness.js');
 const { eventually, me, runAll, settled, test, tusk } = require('./harness.js');
-const { addFlow, tuskAs } = require('./operations_harness.js');
+const { addFlow, confirm, tuskAs } = require('./operations_harness.js');
 const { reopenAs, showTab, sqlAs } = require('./sql_harness.js');
 
 const kMarkup = '<img src=x onerror=alert(1)>';
@@ -123,6 +123,12 @@ test('a stream stays in the graph when it has stopped, and paths join it to flow
   const all = await reopenAs(session, me, '/lineage');
   await box(all, 'watch').waitFor();
   await assertReadable(all, 'lineage-all');
+
+  tuskAs('bob', 'stream', 'restart', '/user/bob/streams/watch');
+  await visit(page, '/streams');
+  await confirm(page, /^Kill job/, 'Kill');
+  await visit(page, '/lineage?name=alerts');
+  await reloadUntil(page, 'The stream watch was killed.');
 });
 
 test('flows that feed each other are drawn, and so is the ingest server', async (session) => {
