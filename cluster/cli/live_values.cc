@@ -4,6 +4,7 @@
 #include <array>
 #include <string_view>
 
+#include "common/security/use_security.h"
 #include "dfs/shell/path_completion.h"
 #include "dfs/shell/shell_options.h"
 #include "mapreduce/client/job_client.h"
@@ -12,6 +13,7 @@ namespace tusk::cluster {
 namespace {
 
 std::vector<Candidate> Paths(const std::string& begun, const config::Config& config) {
+  if (!security::Use(config).ok()) return {};
   const auto fs = dfs::ConnectShell(config);
   if (!fs.ok()) return {};
   const auto paths = dfs::shell::PathsThatBegin(**fs, begun);
@@ -23,6 +25,7 @@ std::vector<Candidate> Paths(const std::string& begun, const config::Config& con
 }
 
 std::vector<Candidate> Jobs(const std::string& begun, const config::Config& config) {
+  if (!security::Use(config).ok()) return {};
   const auto client = mr::JobClient::Connect(config, nullptr);
   if (!client.ok()) return {};
   const auto jobs = (*client)->List(true);

@@ -349,8 +349,9 @@ int Run(Command command, GenericOptions options, const std::vector<std::string>&
   if (command.name == "ingest") command.daemon = options.rest.empty();  // without a verb
   if (command.name == "version") {
     if (options.rest == Arguments{"--help"})
-      return std::printf("%s\n\nusage: tusk version\n", command.help.c_str()), cli::kExitOk;
-    std::printf("tusk %s\n", std::string(Version()).c_str());
+      return std::printf("%s\n\nusage: tusk version [--json]\n", command.help.c_str()), cli::kExitOk;
+    const std::string version(Version());
+    std::printf("%s\n", (options.rest == Arguments{"--json"} ? JsonObject("version", version) : "tusk " + version).c_str());
     return cli::kExitOk;
   }
   if (command.name == "cluster") return RunCluster(options.rest, options.config_file);

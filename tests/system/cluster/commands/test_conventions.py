@@ -68,6 +68,13 @@ class Conventions(unittest.TestCase):
         self.assertEqual(self.offered("flow", "ls", "--j"), {"--json"})
         self.assertEqual(self.offered("backups", "expire", "--ol"), {"--older-than"})
 
+    def test_paths_are_completed_on_a_secured_cluster(self):
+        self.cluster.tusk("dfs", "-mkdir", "/completed")
+        self.assertIn("/completed/", self.cluster.tusk("complete", "--", "dfs", "-ls", "/compl"))
+
+    def test_the_version_has_a_json_form(self):
+        self.assertEqual(json.loads(self.tusk("version", "--json")), {"version": self.tusk("version").split()[1]})
+
     def test_conf_is_read_before_and_after_each_command(self):
         missing = str(self.cluster.scratch / "nowhere/tusk.toml")
         # `version` reads no configuration, `cluster` takes only its directory, and `job streaming` leaves the flag to its program.
