@@ -114,10 +114,10 @@ class RunningServer final : public Server {
       json.Array("tables", [&] {
         for (const auto& [key, table] : tables_.All()) {
           const auto& [folder, owner] = key;
-          // The text of an error can quote the values of a row.
-          const bool is_hidden = !table.problem.empty() && !sees_all && reader != owner;
+          // A schema may hide its tables, and the text of an error can quote the values of a row.
+          if (!sees_all && reader != owner) continue;
           json.Object("table", folder, "streams", table.streams, "rows", table.rows, "dead_letters", table.dead_letters,
-                      "backlog_bytes", table.backlog_bytes, "problem", is_hidden ? "<insufficient privilege>" : table.problem);
+                      "backlog_bytes", table.backlog_bytes, "problem", table.problem);
         }
       });
     });
