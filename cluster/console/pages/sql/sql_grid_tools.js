@@ -2,7 +2,7 @@
 import { count, h, many } from './page.js';
 import { Grid } from './sql_grid.js';
 import { table } from './sql_parts.js';
-import { filterOf, kConditions, summarize } from './sql_values.js';
+import { expectedForm, filterOf, kConditions, summarize } from './sql_values.js';
 
 const shortValue = (value) => value !== undefined && h('code', null, value === '' ? '(empty)' : value.length > 60 ? `${value.slice(0, 59)}\u2026` : value);
 
@@ -31,7 +31,8 @@ export function gridWithTools(label, columns, rows, isPartial) {
     const tests = (column.value === '' ? [...columns.keys()] : [Number(column.value)]).map((at) => [at, filterOf(columns[at], condition.value, text.value)]);
     const passing = new Set(filters ? rows.filter((row) => tests.some(([at, test]) => test(row[at]))) : rows);
     grid.filter((row) => passing.has(row));
-    note.textContent = [filters && `${count(passing.size)} of ${many(rows.length, 'row')}.`,
+    const form = filters && column.value !== '' && expectedForm(columns[column.value], condition.value, text.value);
+    note.textContent = [filters && `${count(passing.size)} of ${many(rows.length, 'row')}.`, form && `Write ${form}.`,
       isPartial && `Order, filter and summary cover only ${many(rows.length, 'row')}.`].filter(Boolean).join(' ');
     summary.setAttribute('aria-pressed', showsSummary);
     if (showsSummary) body.replaceChildren(summaryTable(columns, [...passing]));

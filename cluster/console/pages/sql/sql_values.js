@@ -7,8 +7,10 @@ export const isTime = (type) => /^(date|timestamp[^[]*)$/.test(type);
 
 // Milliseconds since 1970 of a date or timestamp in ISO style, or null. A time without an offset is placed as if it were in UTC.
 export function instant(text) {
-  const parts = /^(\d{4}-\d\d-\d\d)(?: (\d\d:\d\d:\d\d(?:\.\d+)?)([+-]\d\d)?(:\d\d)?)?$/.exec(text ?? '');
-  const ms = parts ? Date.parse(`${parts[1]}T${parts[2] ?? '00:00:00'}${parts[3] ?? '+00'}${parts[4] ?? ':00'}`) : NaN;
+  const parts = /^(\d{4}-\d\d-\d\d)(?: (\d\d:\d\d(?::\d\d(?:\.\d+)?)?)(?:([+-]\d\d)(:\d\d)?(?::(\d\d))?)?)?$/.exec(text ?? '');
+  if (!parts) return null;
+  const [, day, clock = '00:00', hours = '+00', minutes = ':00', rest = '00'] = parts;
+  const ms = Date.parse(`${day}T${clock}${hours}${minutes}`) - Number(hours[0] + rest) * 1000;
   return Number.isNaN(ms) ? null : ms;
 }
 
@@ -60,8 +62,18 @@ export function filterOf(column, condition, text) {
   if (condition.startsWith('is')) return (value) => (value === null) === (condition === 'is NULL');
   if (condition === 'contains') return (value) => value !== null && value.toLowerCase().includes(text.toLowerCase());
   const compare = comparatorOf(column);
-  const isValid = column.is_number ? text === 'NaN' || (text.trim() !== '' && !Number.isNaN(Number(text))) : !isTime(column.type) || instant(text) !== null;
-  return (value) => isValid && value !== null && kSigns[condition].includes(compare(value, text));
+  const isValid = !expectedForm(column, condition, text);
+  // A time without an offset means the clock of the session, in which the values are written.
+  const withoutOffset = (time) => time.replace(/(?<=:\d\d(\.\d+)?)[+-][\d:]+$/, '');
+  const compared = isTime(column.type) && withoutOffset(text) === text ? withoutOffset : (value) => value;
+  return (value) => isValid && value !== null && kSigns[condition].includes(compare(compared(value), text));
+}
+
+// Returns what to write instead, if the column cannot be compared with the text.
+export function expectedForm(column, condition, text) {
+  if (!(condition in kSigns)) return null;
+  if (column.is_number) return text === 'NaN' || (text.trim() !== '' && !Number.isNaN(Number(text))) ? null : 'a number, such as 2.5';
+  return isTime(column.type) && instant(text) === null ? 'a date or time, such as 2026-01-31 or 2026-01-31 14:30' : null;
 }
 
 // The mean is rounded to four more decimals than the values have.

@@ -43,6 +43,20 @@ test('the grid sorts, filters and summarizes by the types of its columns, withou
   assert.equal(await letters(page), 'b');
 });
 
+test("the grid reads a filter's time in the session's zone, and says when it is no time", async (session) => {
+  const page = await openAs(session, 'ann', '/sql');
+  await run(page, `SET TimeZone = 'Europe/Berlin';
+    SELECT * FROM (VALUES ('a', '2026-01-05 02:30'::timestamptz), ('b', '1800-01-01')) AS t (letter, moment)`);
+  await page.getByLabel('Column to filter').selectOption('moment');
+  for (const [condition, text, found] of [['=', '2026-01-05 02:30', 'a'], ['<', '2026-01-05 01:30+00', 'b']]) {
+    await page.getByLabel('Condition').selectOption(condition);
+    await page.getByLabel('Filter the rows').fill(text);
+    assert.equal(await letters(page), found);
+  }
+  await page.getByLabel('Filter the rows').fill('2026-1-5');
+  await page.getByText('Write a date or time').waitFor();
+});
+
 test('the grid copies a range in the order shown, and opens a whole value', async (session) => {
   const page = await openAs(session, 'bob', '/sql');
   await run(page, kValues);
