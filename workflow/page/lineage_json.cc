@@ -10,16 +10,20 @@
 namespace tusk::flow {
 namespace {
 
-// Returns the newest run that has ended, if it did not succeed. However long ago that was, the flow's tables are still old.
+// Returns the newest run that has ended, if it or a step did not succeed. However long ago that was, tables are still old.
 const Run* StandingFailure(const FlowRecord& record) {
   const auto newest = std::find_if(record.runs.rbegin(), record.runs.rend(), [](const auto& entry) {
     return HasEnded(entry.second.state) && entry.second.state != RunState::kSkipped;
   });
-  return newest == record.runs.rend() || newest->second.state == RunState::kSucceeded ? nullptr : &newest->second;
+  if (newest == record.runs.rend()) return nullptr;
+  const Run& run = newest->second;
+  return run.state != RunState::kSucceeded || std::ranges::count(run.steps, StepState::kFailed, &StepRun::state) > 0 ? &run
+                                                                                                                     : nullptr;
 }
 
 std::string_view StateForLineage(const Run* failure, const FlowOverview& overview) {
   if (overview.state == "unreadable" || overview.state == "paused") return overview.state;
+  if (failure != nullptr && failure->state == RunState::kSucceeded) return "partly failed";
   if (failure != nullptr) return failure->state == RunState::kKilled ? "killed" : "failed";
   if (overview.late > 0) return "late";
   for (const RunState state : {RunState::kRunning, RunState::kWaiting}) {
@@ -45,7 +49,9 @@ FlowConditions ConditionsOfFlows(const Scheduler& scheduler, const std::string& 
                         ? "Run " + FormatTime(failure->time_s, *Zone::Utc()) + ": " + failure->message
                         : Explain(scheduler, name, std::nullopt, now_ms, Zone::Utc().get()).value();
     for (const auto& [time_s, run] : record.runs) {
-      if (run.state == RunState::kSucceeded) condition.succeeded_ms = std::max(condition.succeeded_ms, run.ended_ms);
+      if (run.state != RunState::kSucceeded) continue;
+      condition.started_ms = std::max(condition.started_ms, run.started_ms);
+      condition.succeeded_ms = std::max(condition.succeeded_ms, run.ended_ms);
     }
     conditions.flows.push_back(std::move(condition));
   }
@@ -60,7 +66,7 @@ std::string LineageJson(const FlowConditions& conditions, int64_t now_ms) {
       const FlowLineage lineage = one.flow ? LineageOf(*one.flow, one.owner, now_ms) : FlowLineage();
       json.Object([&] {
         json.Add("name", one.name, "owner", one.owner, "state", one.state, "why", one.why);
-        json.AddUnlessEmpty("succeeded_ms", one.succeeded_ms);
+        json.AddUnlessEmpty("started_ms", one.started_ms, "succeeded_ms", one.succeeded_ms);
         json.Array("reads", lineage.reads, add);
         json.Array("writes", lineage.writes, add);
         json.Array("opaque_steps", lineage.opaque_steps);

@@ -12,11 +12,12 @@ namespace tusk::flow {
 struct FlowCondition {
   std::string name{}, owner{};
   FlowPtr flow{};
-  // "unreadable", "paused", "failed", "killed", "late", "running", "waiting", "ended" or "active".
+  // "unreadable", "paused", "failed", "partly failed", "killed", "late", "running", "waiting", "ended" or "active".
   std::string state{};
   // The error of a failed flow, and otherwise the text of `tusk flow why`.
   std::string why{};
-  int64_t succeeded_ms = 0;
+  // Of the last run that has succeeded.
+  int64_t started_ms = 0, succeeded_ms = 0;
 };
 
 struct FlowConditions {

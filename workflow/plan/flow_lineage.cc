@@ -103,8 +103,10 @@ Lineage LineageOfAction(const Action& action) {
   }
   // What a variable of the script stands for is not known.
   const auto is_unknown = [](const LineageItem& one) { return one.name.empty() || one.name.find('$') != std::string::npos; };
-  std::erase_if(lineage.reads, is_unknown);
-  std::erase_if(lineage.writes, is_unknown);
+  const size_t unknown_reads = std::erase_if(lineage.reads, is_unknown);
+  const size_t unknown_writes = std::erase_if(lineage.writes, is_unknown);
+  // A shell can run anything.
+  lineage.is_partial |= unknown_reads + unknown_writes > 0 || action.kind == Action::Kind::kCommand;
   return lineage;
 }
 
@@ -115,7 +117,8 @@ FlowLineage LineageOfRun(const Flow& flow, int64_t time_s, const std::string& ow
     const Action* const action = planned.ok() && planned->actions[step].ok() ? &*planned->actions[step] : nullptr;
     if (action != nullptr && action->kind == Action::Kind::kNone && action->result.state != StepState::kSkipped) continue;
     Lineage of_step = action == nullptr ? Lineage() : LineageOfAction(*action);
-    if (of_step.reads.empty() && of_step.writes.empty()) lineage.opaque_steps.push_back(flow.steps[step].name);
+    if (of_step.is_partial || (of_step.reads.empty() && of_step.writes.empty()))
+      lineage.opaque_steps.push_back(flow.steps[step].name);
     lineage.reads.merge(of_step.reads);
     lineage.writes.merge(of_step.writes);
   }

@@ -13,7 +13,7 @@
 namespace tusk::flow {
 
 struct FlowLineage : Lineage {
-  // The steps that name no data, such as those that run a user's program.
+  // The steps that may use further data, such as all that run commands.
   std::vector<std::string> opaque_steps{};
 };
 

@@ -1,7 +1,9 @@
 #include "workflow/plan/script_lineage.h"
 
 #include <algorithm>
+#include <cstdint>
 #include <initializer_list>
+#include <map>
 #include <utility>
 #include <vector>
 
@@ -67,7 +69,12 @@ class SqlLineageScanner {
     tokens_ = std::move(statement);
     if (At(0).Is({"use"})) schema_ = At(1).text;
     const size_t setting = Skip(1, {"local", "session"});
-    if (At(0).Is({"set"}) && At(setting).Is({"search_path"})) schema_ = At(setting + 2).text;
+    if (At(0).Is({"set"}) && At(setting).Is({"search_path"})) {
+      schema_ = At(setting + 2).text;
+      has_several_schemas_ = At(setting + 3).Is({","});
+    }
+    if (At(0).Is({"alter"}) && At(1).Is({"table"})) ScanRename();
+    if (At(0).Is({"do", "call", "execute", "source", "\\"})) lineage_.is_partial = true;
     if (At(0).Is({"set", "grant", "revoke", "show", "fetch", "move", "drop", "alter", "comment", "explain"})) return;
     FindQueryNames();
     levels_ = {{.is_query = true}};
@@ -92,16 +99,38 @@ class SqlLineageScanner {
   }
   size_t EndOfName(size_t at) const { return At(at + 1).Is({"."}) ? at + 3 : at + 1; }
 
-  // Those of WITH name [(columns)] AS [NOT] [MATERIALIZED] (...).
+  // Those of WITH name [(columns)] AS [NOT] [MATERIALIZED] (...). Unless it is recursive, its own query does not see the name.
   void FindQueryNames() {
     query_names_.clear();
-    size_t last_opening = 0;
+    size_t last_opening = 0, body = SIZE_MAX, name = 0;
+    bool is_recursive = false;
+    std::vector<std::string> open;
     for (size_t at = 0; at < tokens_.size(); ++at) {
-      if (At(at).Is({"("})) last_opening = at;
-      if (!At(at).Is({"as"}) || !At(Skip(at + 1, {"not", "materialized"})).Is({"("})) continue;
-      const size_t name = (At(at - 1).Is({")"}) ? last_opening : at) - 1;
-      if (At(name - 1).Is({"with", "recursive", ","})) query_names_.insert(At(name).text);
+      is_recursive |= At(at).Is({"recursive"});
+      if (At(at).Is({"as"})) {
+        name = (At(at - 1).Is({")"}) ? last_opening : at) - 1;
+        if (At(name - 1).Is({"with", "recursive", ","})) body = Skip(at + 1, {"not", "materialized"});
+      } else if (At(at).Is({"("})) {
+        last_opening = at;
+        open.push_back(at == body ? At(name).text : "");
+      } else if (At(at).Is({")"}) && !open.empty()) {
+        query_names_.emplace(open.back(), is_recursive ? 0 : at);
+        open.pop_back();
+      }
     }
+  }
+  bool IsQueryName(size_t at) const {
+    const auto found = query_names_.find(At(at).text);
+    return found != query_names_.end() && found->second < at;
+  }
+
+  // A script may fill a new table, and then give it the name of the old one.
+  void ScanRename() {
+    const size_t name = Skip(2, {"if", "exists"}), verb = EndOfName(name);
+    if (!At(verb).Is({"rename"}) || !At(verb + 1).Is({"to"})) return;
+    const std::string schema = verb == name + 1 ? schema_ : At(name).text;
+    lineage_.writes.erase(TableDataset(schema, At(verb - 1).text));
+    lineage_.writes.insert(TableDataset(schema, At(EndOfName(verb + 2) - 1).text));
   }
 
   void Add(size_t at, std::set<LineageItem>* to) const {
@@ -112,8 +141,9 @@ class SqlLineageScanner {
       return;
     if (At(at + 1).Is({"."})) {
       if (At(at + 2).is_name()) to->insert(TableDataset(first.text, At(at + 2).text));
-    } else if (!query_names_.contains(first.text) && !temporary_.contains(first.text)) {
-      to->insert(TableDataset(schema_, first.text));
+    } else if (!IsQueryName(at) && !temporary_.contains(first.text)) {
+      lineage_.is_partial |= has_several_schemas_;
+      if (!has_several_schemas_) to->insert(TableDataset(schema_, first.text));
     }
   }
 
@@ -125,7 +155,8 @@ class SqlLineageScanner {
     } else if ((word.Is({"into"}) && !At(name + 1).Is({"buckets"})) ||
                (word.Is({"overwrite"}) && At(at + 1).Is({"table", "directory"})) ||
                (word.Is({"from"}) && At(at - 1).Is({"delete"})) ||
-               (word.Is({"update"}) && (at == 0 || At(at - 1).Is({"(", ")"}))) || (at == 0 && word.Is({"truncate", "refresh"}))) {
+               (word.Is({"update"}) && (at == 0 || At(at - 1).Is({"(", ")"}))) ||
+               (At(0).Is({"truncate", "refresh"}) && (at == 0 || word.Is({","})))) {
       Add(name, &lineage_.writes);
     } else if (at == 0 && word.Is({"create"})) {
       ScanCreate();
@@ -158,7 +189,8 @@ class SqlLineageScanner {
     const bool begins_list = level.is_query && ((word.Is({"from"}) && !At(at - 1).Is({"delete", "distinct"})) ||
                                                 (word.Is({"using"}) && At(0).Is({"merge", "delete"})));
     if (begins_list) level.is_in_from = true;
-    const bool is_table_query = word.Is({"table"}) && At(at - 1).Is({"(", "as", "all", "union"});
+    const bool is_table_query = word.Is({"table"}) && !At(at - 1).Is({"into", "overwrite"}) &&
+                                (At(0).Is({"insert"}) || At(at - 1).Is({"(", "as", "all", "union"}));
     if (!begins_list && !is_table_query && !word.Is({"join"}) && !(level.is_in_from && word.Is({","}))) return;
     const size_t name = Skip(at + 1, {"only", "lateral"});
     const bool is_call = At(EndOfName(name)).Is({"("});
@@ -169,7 +201,10 @@ class SqlLineageScanner {
   Lineage& lineage_;
   const ScriptToken nothing_;
   std::string schema_;
-  std::set<std::string> temporary_, query_names_;
+  bool has_several_schemas_ = false;
+  std::set<std::string> temporary_;
+  // With the position from which each is known.
+  std::map<std::string, size_t> query_names_;
   TokenList tokens_;
   std::vector<Level> levels_;
 };

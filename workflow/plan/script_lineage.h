@@ -14,6 +14,8 @@ namespace tusk::flow {
 
 struct Lineage {
   std::set<LineageItem> reads{}, writes{};
+  // The script does something whose data is not known.
+  bool is_partial = false;
 };
 
 // An empty schema is public.

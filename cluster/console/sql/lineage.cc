@@ -15,7 +15,8 @@ constexpr char kLineageSession[] = "-c default_transaction_read_only=on -c tusk.
 
 constexpr std::pair<const char*, const char*> kLineageQueries[] = {
     {"sources", R"(
-      SELECT schemaname AS schema, relname AS name, source_schema, source_name, source_location FROM pg_catalog.pg_relation_sources)"},
+      SELECT schemaname AS schema, relname AS name, is_table, source_schema, source_name, source_location
+      FROM pg_catalog.pg_relation_sources)"},
     {"continuous_views", "SELECT schemaname AS schema, matviewname AS name, state, error FROM pg_catalog.pg_continuous_views"},
     {"subscriptions", "SELECT subname AS name, state, error, lag_ms FROM pg_catalog.pg_stat_subscription"},
     {"subscribed_tables", R"(
@@ -58,7 +59,8 @@ Result<json::object> ReadLastChanges(const Gateway& gateway, const Caller& calle
   for (const auto& [schema, names] : lists) {
     const std::string query = FormatSql(
         "SELECT schemaname AS schema, relname AS name, relkind AS kind, (extract(epoch FROM changed_at) * 1000)::bigint AS "
-        "changed_ms, operation, usename AS user FROM pg_catalog.pg_relation_changes WHERE schemaname = {} AND relname IN ({})",
+        "changed_ms, operation, usename AS user, version, table_id, ispopulated, read_versions "
+        "FROM pg_catalog.pg_relation_changes WHERE schemaname = {} AND relname IN ({})",
         SqlString(schema), RawSql(names));
     TUSK_ASSIGN(const ResultPointer rows, connection->Query(query));
     for (json::value& row : ObjectsJson(rows.get())) relations.push_back(std::move(row));

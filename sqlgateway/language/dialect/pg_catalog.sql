@@ -424,10 +424,10 @@ CREATE VIEW pgc.pg_models AS
   FROM tusk_models();
 CREATE VIEW pgc.pg_relation_names AS SELECT schema_name AS schemaname, name AS relname FROM tusk_relation_names();
 CREATE VIEW pgc.pg_relation_sources AS
-  SELECT schema_name AS schemaname, name AS relname, source_schema, source_name, source_location FROM tusk_relation_sources();
+  SELECT schema_name AS schemaname, name AS relname, is_table, source_schema, source_name, source_location FROM tusk_relation_sources();
 CREATE VIEW pgc.pg_relation_changes AS
   SELECT schema_name AS schemaname, name AS relname, kind AS relkind, tusk_to_timestamp(time_ms::DOUBLE / 1e3) AS changed_at, operation,
-    user_name AS usename
+    user_name AS usename, version, table_id, populated AS ispopulated, read_versions
   FROM tusk_relation_changes();
 CREATE VIEW pgc.pg_table_versions AS
   SELECT relation_oid AS relid, version, tusk_to_timestamp(time_ms::DOUBLE / 1e3) AS committed_at, operation, user_name AS usename

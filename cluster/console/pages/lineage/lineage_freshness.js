@@ -10,10 +10,23 @@ export const worstFirst = (nodes) => [...nodes].sort((a, b) => weightOf(b) - wei
 
 const showsItsInputs = (node) => node.kind === 'view' || node.kind === 'partitioned table';
 
-// Returns the table that has changed last among those whose rows the node reads.
-function newestInput(node) {
-  const tables = reachable(node, (one) => (one === node || showsItsInputs(one) ? one.inputs : [])).slice(1).filter((one) => one.change);
-  return tables.reduce((newest, one) => (newest?.change.ms >= one.change.ms ? newest : one), null);
+// Returns what the node reads, also through views.
+const readBy = (node) => reachable(node, (one) => (one === node || showsItsInputs(one) ? one.inputs : [])).slice(1);
+
+function judgeMaterializedView(node, inputs, row) {
+  if (!row.ispopulated) return condition('not populated', 'It has no data until REFRESH MATERIALIZED VIEW.');
+  // Views of earlier releases have not recorded what they read.
+  const read = JSON.parse(row.read_versions ?? '{}');
+  const changed = inputs.find(({ change, definedMs }) => definedMs > node.changedMs
+    || (change && (change.table in read ? change.version > read[change.table] : change.ms > node.changedMs)));
+  if (changed) return condition('behind', `${changed.name} has changed since the last REFRESH MATERIALIZED VIEW.`);
+  const timeless = [node, ...inputs].find((one) => !one.change && one.kind !== 'view');
+  return timeless && condition('unknown', `The last change of ${timeless.name} is not known.`);
+}
+
+function judgeFlow(node, inputs) {
+  const changed = inputs.find((one) => !node.outputs.has(one) && one.change?.ms > (node.startedMs ?? 0));
+  return changed && condition('waiting', `It has not run since ${changed.name} changed.\n${node.detail}`);
 }
 
 // `rows` are those of pg_relation_changes for the relations among `nodes`.
@@ -27,19 +40,15 @@ export function addFreshness(nodes, rows) {
     }
     node.href = `/tables?${new URLSearchParams(node.relation)}`;
     if (node.kind === 'table') node.kind = kKinds[row.kind] ?? 'table';
-    if (row.changed_ms !== null) node.change = { ms: Number(row.changed_ms), operation: row.operation, user: row.user };
+    if (row.changed_ms === null) continue;
+    if (node.kind === 'view') node.definedMs = Number(row.changed_ms);
+    else node.change = { ms: Number(row.changed_ms), operation: row.operation, user: row.user, table: row.table_id, version: Number(row.version) };
   }
   for (const node of nodes) {
-    const input = newestInput(node);
-    node.changedMs = node.change?.ms;
-    if (!input) continue;
-    if (showsItsInputs(node)) node.changedMs = Math.max(input.change.ms, node.changedMs ?? 0);
-    if (node.kind === 'materialized view' && input.change.ms > node.changedMs) {
-      Object.assign(node, condition('behind', `${input.name} has changed since the last REFRESH MATERIALIZED VIEW.`));
-    }
-    if (node.kind === 'flow' && node.state === 'active' && input.change.ms > (node.succeededMs ?? 0)) {
-      Object.assign(node, condition('waiting', `It has not run since ${input.name} changed.\n${node.detail}`));
-    }
+    const inputs = readBy(node);
+    node.changedMs = [node, ...showsItsInputs(node) ? inputs : []].reduce((newest, one) => Math.max(newest, one.change?.ms ?? 0), 0) || undefined;
+    if (node.kind === 'materialized view') Object.assign(node, judgeMaterializedView(node, inputs, byId.get(node.id)));
+    if (node.kind === 'flow' && node.state === 'active') Object.assign(node, judgeFlow(node, inputs));
   }
 }
 

@@ -8,7 +8,7 @@ import { overlappingPaths, plainPath } from './lineage_paths.js';
 const kMaxLagMs = 60_000;
 const kLevels = new Map(Object.entries({
   bad: ['failed', 'failing', 'unreadable'],
-  warn: ['paused', 'stopped', 'killed', 'late', 'disabled', 'held up', 'not answering', 'behind'],
+  warn: ['paused', 'stopped', 'killed', 'late', 'disabled', 'held up', 'not answering', 'behind', 'not populated', 'partly failed'],
   advice: ['waiting', 'ended', 'starting', 'copying', 'unknown'],
 }).flatMap(([level, states]) => states.map((state) => [state, level])));
 
@@ -72,7 +72,7 @@ export class Graph {
     for (const row of sources) {
       const source = row.source_location === null ? this.table({ schema: row.source_schema, name: row.source_name })
         : this.#data({ kind: 'path', name: row.source_location });
-      connect(source, this.table(row));
+      connect(source, Object.assign(this.table(row), { storesRows: row.is_table }));
     }
     for (const view of views) {
       Object.assign(this.table(view), { kind: 'continuous view' },
@@ -93,8 +93,8 @@ export class Graph {
 
   #addFlow(flow) {
     const node = Object.assign(this.#node('flow', flow.name), condition(flow.state, flow.why.trim()),
-      { href: `/flows/${encodeURIComponent(flow.name)}`, succeededMs: flow.succeeded_ms });
-    if (flow.opaque_steps.length > 0) node.gap = `These steps do not name their data: ${flow.opaque_steps.join(', ')}.`;
+      { href: `/flows/${encodeURIComponent(flow.name)}`, succeededMs: flow.succeeded_ms, startedMs: flow.started_ms });
+    if (flow.opaque_steps.length > 0) node.gap = `These steps may use further data: ${flow.opaque_steps.join(', ')}.`;
     this.#addProcess(node, flow, flow.owner);
   }
 

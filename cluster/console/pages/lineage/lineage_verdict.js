@@ -5,7 +5,7 @@ import { addressOf, ago, freshnessOf } from './lineage_drawing.js';
 import { isFault, weightOf, worstFirst } from './lineage_freshness.js';
 
 const kMaxCauses = 5;
-const kPhrases = { failed: 'has failed', killed: 'was killed', ended: 'has ended', unknown: 'cannot be checked' };
+const kPhrases = { failed: 'has failed', 'partly failed': 'has partly failed', killed: 'was killed', ended: 'has ended', unknown: 'cannot be checked' };
 
 const link = (node) => h('a', { href: addressOf(node) }, node.name);
 const listed = (nodes) => [nodes.slice(0, kMaxCauses).map((node, at) => [at > 0 && ', ', link(node)]),

@@ -54,13 +54,17 @@ async function load() {
   const { subject, starts } = choose(graph);
   const related = pathsThrough(starts);
   const upstream = subject ? reachable(subject, (node) => node.inputs) : [];
-  const checked = related.slice(0, Math.min(Math.max(kMaxDrawn, upstream.length), kMaxChecked));
+  // Only the times tell whether a materialized view is behind.
+  const needed = subject ? upstream : reachable({ inputs: related.filter((node) => node.storesRows) }, (node) => node.inputs).slice(1);
+  const checked = [...new Set([...related.slice(0, kMaxDrawn), ...needed])].slice(0, kMaxChecked);
   const relations = checked.flatMap((node) => node.relation ?? []);
   const changes = parts.sql && await attempt('The times of changes', () => post('/lineage/changes', { relations }), failures);
   if (changes) addFreshness(checked, changes.relations);
   const all = [...graph.nodes.values()];
-  const isComplete = failures.length === 0 && (subject ? upstream : related).length <= checked.length;
-  const drawn = [...new Set([...upstream.filter((node) => node === subject || isFault(node)), ...related])].slice(0, kMaxDrawn);
+  if (needed.some((node) => !checked.includes(node))) failures.push(note('advice', `Only ${count(kMaxChecked)} objects were checked.`));
+  const isComplete = failures.length === 0;
+  const first = subject ? [subject, ...upstream.filter(isFault)] : related.filter(isFault).flatMap((node) => [node, ...node.inputs]);
+  const drawn = [...new Set([...first, ...related])].slice(0, kMaxDrawn);
   const gaps = gapsOf(all, parts);
   const empty = query.has('node') ? 'That is no longer in the graph.' : 'There is no view, flow, stream or subscription that you may see.';
   return [
@@ -74,4 +78,12 @@ async function load() {
 
 const form = searchForm('Lineage', 'Search', field('Table, view, flow or stream', 'search', { type: 'search' }));
 if (location.search) form.append(h('a', { href: '/lineage' }, 'Show everything'));
-show('Lineage', form, live(load));
+const content = live(load);
+// A wide picture is scrolled once, to the box that matters.
+new MutationObserver(() => {
+  for (const picture of content.querySelectorAll('.lineage > div')) {
+    const box = picture.querySelector('[aria-current]') ?? picture.querySelector('.bad, .warn') ?? picture.querySelector('.box');
+    picture.scrollLeft = box.parentNode.x.baseVal.value + (box.offsetWidth - picture.clientWidth) / 2;
+  }
+}).observe(content, { attributeFilter: ['aria-busy'] });
+show('Lineage', form, content);

@@ -11,6 +11,7 @@
 #include "sqlgateway/execution/warehouse/user_objects.h"
 #include "sqlgateway/language/dialect/references.h"
 #include "sqlgateway/language/dialect/system_names.h"
+#include "sqlgateway/server/worker/read_versions.h"
 #include "sqlgateway/storage/tables/log_names.h"
 #include "sqlgateway/storage/tables/log_reader.h"
 
@@ -39,10 +40,10 @@ class SourceRows {
   CatalogRows Take() { return std::move(rows_); }
 
   void AddRelation(const catalog::Relation& reader, const dialect::Name& source) {
-    rows_.push_back(MakeRow(reader.schema, reader.name, source.schema, source.name, engine::Cell()));
+    rows_.push_back(MakeRow(reader.schema, reader.name, reader.is_table(), source.schema, source.name, engine::Cell()));
   }
   void AddLocation(const catalog::Relation& reader, const std::string& location) {
-    rows_.push_back(MakeRow(reader.schema, reader.name, engine::Cell(), engine::Cell(), location));
+    rows_.push_back(MakeRow(reader.schema, reader.name, reader.is_table(), engine::Cell(), engine::Cell(), location));
   }
   void AddQuery(const catalog::Relation& view, const std::string& query, const std::string& search_path) {
     std::set<dialect::Name> sources;
@@ -87,21 +88,33 @@ CatalogRows RelationSourceRows(SystemCatalog& catalog, NamesByQuery& parsed) {
   return rows.Take();
 }
 
-// Compaction, VACUUM and ALTER TABLE make a table no fresher.
-std::optional<tables::CommitInfo> LastChangeOfRows(catalog::Catalog& catalog, const catalog::Relation& table) {
+struct LastChange {
+  tables::CommitInfo info{};
+  std::optional<int64_t> version{};
+};
+
+LastChange LastChangeOfView(catalog::Catalog& catalog, const catalog::Relation& view) {
+  auto file = catalog.files().Stat(catalog.FolderOf(view.schema, view.name));
+  if (file.status().code() == Code::kNotFound) return {};
+  return {{.time_ms = warehouse::OrThrow(std::move(file)).modified_ms, .operation = "CREATE VIEW"}};
+}
+
+// Compaction, VACUUM and ALTER TABLE make a table no fresher. But the metadata of a partitioned one lists its partitions.
+LastChange LastChangeOfRows(catalog::Catalog& catalog, const catalog::Relation& table, bool is_partitioned) {
   Result<tables::SnapshotPtr> latest = catalog.Snapshot(table.folder);
-  if (latest.status().code() == Code::kPermissionDenied || latest.status().code() == Code::kNotFound) return std::nullopt;
+  if (latest.status().code() == Code::kPermissionDenied || latest.status().code() == Code::kNotFound) return {};
   const int64_t newest = warehouse::OrThrow(std::move(latest))->version;
   for (int64_t version = newest; version >= std::max<int64_t>(newest - kMaxCommitsWithoutChange, 0); --version) {
     auto read = tables::ReadCommitFile(catalog.files(), table.folder, tables::CommitName(version));
     // Older entries have passed the log's retention.
     if (read.status().code() == Code::kNotFound) break;
     const tables::CommitEntry commit = warehouse::OrThrow(std::move(read));
-    if (version == 0 || commit.info.operation == "REFRESH" || std::ranges::any_of(commit.added, &tables::Addition::data_change) ||
+    if (version == 0 || commit.info.operation == "REFRESH" || (is_partitioned && commit.metadata) ||
+        std::ranges::any_of(commit.added, &tables::Addition::data_change) ||
         std::ranges::any_of(commit.removed, &tables::Removal::data_change))
-      return commit.info;
+      return {commit.info, version};
   }
-  return std::nullopt;
+  return {};
 }
 
 std::vector<RelationPtr> RelationsNamedByScan(SystemCatalog& catalog, const engine::VirtualScan& scan) {
@@ -121,11 +134,14 @@ CatalogRows RelationChangeRows(SystemCatalog& catalog, const engine::VirtualScan
   CatalogRows rows;
   for (const RelationPtr& described : RelationsNamedByScan(catalog, scan)) {
     const catalog::Relation& relation = described->source;
-    const auto change = relation.is_table() ? LastChangeOfRows(catalog.catalog(), relation) : std::nullopt;
-    const tables::CommitInfo info = change.value_or(tables::CommitInfo());
+    const auto [info, version] = relation.is_table()      ? LastChangeOfRows(catalog.catalog(), relation, described->kind == 'p')
+                                 : described->kind == 'v' ? LastChangeOfView(catalog.catalog(), relation)
+                                                          : LastChange();
+    tables::Metadata metadata = described->snapshot ? described->snapshot->metadata : tables::Metadata();
     const int64_t time_ms = info.in_commit_ms.value_or(info.time_ms);
     rows.push_back(MakeRow(relation.schema, relation.name, described->kind, time_ms == 0 ? std::nullopt : std::optional(time_ms),
-                           UnlessEmpty(info.operation), UnlessEmpty(info.user)));
+                           UnlessEmpty(info.operation), UnlessEmpty(info.user), version, UnlessEmpty(metadata.id),
+                           described->is_populated, UnlessEmpty(metadata.configuration[kReadVersionsProperty])));
   }
   return rows;
 }
@@ -134,12 +150,14 @@ CatalogRows RelationChangeRows(SystemCatalog& catalog, const engine::VirtualScan
 
 void AddLineageTables(CatalogRegistry& registry) {
   registry.AddTable("tusk_relation_sources",
-                    "schema_name VARCHAR, name VARCHAR, source_schema VARCHAR, source_name VARCHAR, source_location VARCHAR", {},
-                    [parsed = std::make_shared<NamesByQuery>()](SystemCatalog& catalog, const engine::VirtualScan&) {
+                    "schema_name VARCHAR, name VARCHAR, is_table BOOLEAN, source_schema VARCHAR, source_name VARCHAR, "
+                    "source_location VARCHAR",
+                    {}, [parsed = std::make_shared<NamesByQuery>()](SystemCatalog& catalog, const engine::VirtualScan&) {
                       return RelationSourceRows(catalog, *parsed);
                     });
   registry.AddTable("tusk_relation_changes",
-                    "schema_name VARCHAR, name VARCHAR, kind VARCHAR, time_ms BIGINT, operation VARCHAR, user_name VARCHAR",
+                    "schema_name VARCHAR, name VARCHAR, kind VARCHAR, time_ms BIGINT, operation VARCHAR, user_name VARCHAR, "
+                    "version BIGINT, table_id VARCHAR, populated BOOLEAN, read_versions VARCHAR",
                     {"schema_name", "name"}, RelationChangeRows);
 }
 

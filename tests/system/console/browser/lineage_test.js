@@ -86,6 +86,27 @@ test('compaction makes a table no fresher, and a view shows its definition only 
   assert.match(await other.getByRole('alert').textContent(), /permission denied/);
 });
 
+test('a materialized view is judged by what it has read', async (session) => {
+  const page = await reopenAs(session, 'ann', '/lineage');
+  const expect = async (name, script, state) => {
+    sqlAs('ann', script);
+    await visit(page, `/lineage?name=${name}`);
+    assert.equal(await page.locator('.box[aria-current] .state').textContent(), state, script);
+  };
+  await expect('m', 'BEGIN; CREATE TABLE t (n int); CREATE VIEW v AS SELECT n FROM t WHERE n > 5; CREATE MATERIALIZED VIEW m AS TABLE v; COMMIT', '');
+  await expect('m', 'INSERT INTO t VALUES (1)', 'behind');
+  await expect('m', 'REFRESH MATERIALIZED VIEW m', '');
+  await expect('m', 'BEGIN; INSERT INTO t VALUES (6); REFRESH MATERIALIZED VIEW m; COMMIT', '');
+  await expect('m', `BEGIN; REFRESH MATERIALIZED VIEW m;\n\\! ${process.env.TUSK} sql -c 'INSERT INTO t VALUES (7)'\nCOMMIT`, 'behind');
+  await expect('m', 'SET tusk.mode = batch; REFRESH MATERIALIZED VIEW m', '');
+  await expect('m', 'CREATE OR REPLACE VIEW v AS TABLE t', 'behind');
+  await expect('m', 'REFRESH MATERIALIZED VIEW m WITH NO DATA', 'not populated');
+  await expect('parts', `CREATE TABLE p (n int, k int) PARTITION BY LIST (k); CREATE TABLE p1 PARTITION OF p FOR VALUES IN (1); INSERT INTO p VALUES (1, 1);
+    CREATE MATERIALIZED VIEW parts AS TABLE p`, '');
+  await expect('parts', 'DROP TABLE p1', 'behind');
+  await expect('filed', "COPY t TO 'dfs:///user/ann/t.csv'; CREATE MATERIALIZED VIEW filed AS SELECT * FROM 'dfs:///user/ann/t.csv'", 'unknown');
+});
+
 test('a subscription shows its lag, and it or a continuous view is named when it stops', async (session) => {
   source('CREATE TABLE orders (id int PRIMARY KEY); INSERT INTO orders VALUES (1); GRANT SELECT ON orders TO writer; CREATE PUBLICATION sales FOR TABLE orders');
   tusk('sql', '-c', `CREATE SUBSCRIPTION shop CONNECTION '${process.env.SOURCE}' PUBLICATION sales`);
@@ -140,6 +161,7 @@ test('flows that feed each other are drawn, and so is the ingest server', async 
   tuskAs('bob', 'ingest', 'load', 'ping', file);
   const page = await reopenAs(session, 'bob', '/lineage?name=pong');
   assert.deepEqual(await edges(page), ['back > public.ping', 'into ping > public.ping', 'public.ping > there', 'public.pong > back', 'there > public.pong']);
+  assert.equal(await box(await reopenAs(session, 'ann', '/lineage?name=ping'), 'into ping').count(), 0);
   await page.getByText('It has not run since public.ping changed.').waitFor();
   await assertReadable(page, 'lineage-cycle');
 });

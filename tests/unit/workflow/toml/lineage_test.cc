@@ -47,6 +47,19 @@ TEST(ScriptLineage, TakesNothingElseForATable) {
   EXPECT_EQ(Scanned("INSERT INTO t VALUES (1) ON CONFLICT (x) DO UPDATE SET x = 2; REVOKE ALL ON t FROM bob"), "> t");
 }
 
+TEST(ScriptLineage, FollowsRenamesListsAndHiddenTables) {
+  EXPECT_EQ(Scanned("CREATE TABLE s.n AS TABLE a; DROP TABLE s.t; ALTER TABLE s.n RENAME TO t"), "a > s.t");
+  EXPECT_EQ(Scanned("TRUNCATE t, u; INSERT INTO t TABLE a"), "a > t u");
+  EXPECT_EQ(Scanned("WITH a AS (SELECT * FROM a) SELECT * FROM a; WITH RECURSIVE r AS (SELECT * FROM r) SELECT 1"), "a >");
+}
+
+TEST(ScriptLineage, DoesNotGuessAmongSchemas) {
+  Lineage lineage;
+  AddSqlLineage("SET search_path = s, public; INSERT INTO s.t SELECT * FROM a", &lineage);
+  EXPECT_EQ(Arrow(lineage), "> s.t");
+  EXPECT_TRUE(lineage.is_partial);
+}
+
 TEST(ScriptLineage, ReadsHiveAndPig) {
   EXPECT_EQ(
       Scanned("USE s; FROM default.`A` LATERAL VIEW explode(m) e AS k, v INSERT OVERWRITE TABLE t SELECT k, v", AddHiveLineage),
@@ -69,7 +82,7 @@ TEST(FlowLineage, FindsCommandsAndImportsAndNamesTheOtherSteps) {
     step.c.run = "./own # tusk sql -c 'TRUNCATE u'"
   )");
   EXPECT_EQ(Arrow(lineage), "/i/* Far > far t");
-  EXPECT_EQ(lineage.opaque_steps, std::vector<std::string>{"c"});
+  EXPECT_EQ(lineage.opaque_steps, (std::vector<std::string>{"a", "c"}));
 }
 
 }  // namespace
