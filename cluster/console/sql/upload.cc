@@ -120,8 +120,8 @@ Result<uint64_t> Upload::Receive(http::Exchange& exchange, uint64_t max_bytes) {
 
 Status Upload::DefineExternalTable(const std::string& columns, const OptionList& options) {
   TUSK_TRY(connection_->Query("DROP TABLE IF EXISTS pg_temp.upload").status());
-  std::string statement =
-      FormatSql("CREATE TEMPORARY TABLE upload ({}) WITH (location = {}", RawSql(columns), SqlString("dfs://" + path_));
+  std::string statement = FormatSql("CREATE TEMPORARY TABLE upload ({}) WITH (strict_fields = true, location = {}",
+                                    RawSql(columns), SqlString("dfs://" + path_));
   for (const auto& [name, value] : options) statement += FormatSql(", {} = {}", SqlName(name), SqlString(value));
   return connection_->Query(statement + ")").status();
 }
@@ -140,18 +140,22 @@ Result<std::string> Upload::DefineSource(const json::object& request, const Opti
     return InvalidArgument("the file has " + std::to_string(detected.size()) + " columns, but the request has " +
                            std::to_string(wanted.size()));
   }
-  std::string declared;
+  std::string declared, still_inferred;
   std::vector<std::string> names;
   bool has_other_type = false;
   for (size_t i = 0; i < wanted.size(); ++i) {
     if (wanted[i].type != detected[i].type) {
       has_other_type = true;
       TUSK_TRY(CheckTypeName(*connection_, wanted[i]));
+    } else {
+      still_inferred += (still_inferred.empty() ? "" : ",") + std::to_string(i + 1);
     }
     declared += (i == 0 ? "" : ", ") + FormatSql("{} {}\n", SqlName(detected[i].name), RawSql(wanted[i].type));
     names.push_back(wanted[i].name);
   }
-  if (has_other_type) TUSK_TRY(DefineExternalTable(declared, options));
+  OptionList strict = options;
+  if (!still_inferred.empty()) strict.emplace_back("strict_types", still_inferred);
+  if (has_other_type) TUSK_TRY(DefineExternalTable(declared, strict));
   return sql::shell::SelectStaged("upload", names);
 }
 

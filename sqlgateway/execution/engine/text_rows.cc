@@ -9,6 +9,7 @@
 #include "common/text/encoding.h"
 #include "sqlgateway/execution/engine/matched_lines.h"
 #include "sqlgateway/storage/files/column_match.h"
+#include "sqlgateway/storage/files/strict_options.h"
 
 namespace tusk::sql::engine {
 namespace {
@@ -53,6 +54,13 @@ Status CheckQuotesArePaired(const text::CsvRecord& record, const text::CsvDialec
                   "Quote the field, or give the table another quote character.");
   }
   return OkStatus();
+}
+
+bool ReadsAsInferred(const TextScanSchema& schema, size_t column) {
+  if (schema.table.origin == ColumnOrigin::kInferred) return true;
+  // The reader of an inferred struct also refuses new keys, which an external table ignores.
+  if (schema.table.origin == ColumnOrigin::kExternalTable && schema.types[column].IsNested()) return false;
+  return files::HasStrictType(schema.table.options, column);
 }
 
 Status MatchCsvFile(const TextScanSchema& schema, ScannedFile* file) {
@@ -109,7 +117,7 @@ TextRowReader::TextRowReader(duckdb::ClientContext& client, const TextScanSchema
   for (const size_t column : columns_) {
     types.push_back(schema.types[column]);
     readers_.emplace_back(schema.table.columns[column].type, schema.types[column], schema.options, context_,
-                          schema.table.origin == ColumnOrigin::kInferred);
+                          ReadsAsInferred(schema, column));
   }
   if (!types.empty()) rows_.Initialize(client, types);
 }

@@ -16,6 +16,7 @@
 #include "sqlgateway/storage/files/file_columns.h"
 #include "sqlgateway/storage/files/hive_table.h"
 #include "sqlgateway/storage/files/record_text.h"
+#include "sqlgateway/storage/files/strict_options.h"
 #include "sqlgateway/values/protocol/sql_error.h"
 
 namespace tusk::sql::warehouse {
@@ -326,7 +327,8 @@ class FileQueryPlanner {
 
   Result<std::string> TextRows() {
     engine::TextTable table{found_.format, query_.options,
-                            query_.is_load ? engine::ColumnOrigin::kLoadedTable : engine::ColumnOrigin::kExternalTable};
+                            query_.is_load || files::HasStrictFields(query_.options) ? engine::ColumnOrigin::kLoadedTable
+                                                                                     : engine::ColumnOrigin::kExternalTable};
     if (found_.format == FileFormat::kSequence) {
       TUSK_TRY(InferSequenceColumns());
     } else if (files::IsTypedFormat(found_.format)) {

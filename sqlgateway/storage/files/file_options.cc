@@ -11,6 +11,7 @@
 #include "common/text/date_pattern.h"
 #include "common/text/encoding.h"
 #include "sqlgateway/storage/files/hive_table.h"
+#include "sqlgateway/storage/files/strict_options.h"
 #include "sqlgateway/values/protocol/sql_error.h"
 
 namespace tusk::sql::files {
@@ -173,6 +174,10 @@ const std::map<std::string, OptionRule>& OptionRules() {
       {"store_rejects", {kCsv, SetFlag<&FileOptions::ignore_errors>}},
       {"normalize_names", {kCsv, SetFlag<&FileOptions::normalize_names>}},
       {"lenient", {kAll, SetFlag<&FileOptions::lenient>}},
+      {kStrictTypesOption,
+       {kAll,
+        [](Name n, Value v, FileOptions&) { return IsListOfColumnNumbers(v) ? OkStatus() : ParseBooleanOption(n, v).status(); }}},
+      {kStrictFieldsOption, {kAll, [](Name n, Value v, FileOptions&) { return ParseBooleanOption(n, v).status(); }}},
       {"filename", {kAll, SetFlag<&FileOptions::filename>}},
       {"partition_columns",
        {kAll, [](Name, Value v, FileOptions& o) { return o.partition_columns = ParseNameList(v), OkStatus(); }}},

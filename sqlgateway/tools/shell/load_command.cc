@@ -42,7 +42,7 @@ class FileLoad {
     TUSK_TRY(ConnectToCluster(config));
     TUSK_TRY(PrepareSession());
     TUSK_TRY(Upload(file.get()));
-    if (!flags_.keeps_headings) TUSK_TRY(RefuseHeadings());
+    TUSK_TRY(RefuseHeadings());
     TUSK_ASSIGN(const std::string source, DefineSource());
     const auto created = Execute(FormatSql("CREATE TABLE {} AS {}", Table(), RawSql(source)));
     if (!pq::IsConnected(connection_.get())) return created.status().WithContext("the table may or may not have been created");
@@ -118,6 +118,12 @@ class FileLoad {
     options_.normalize_names = false;
     TUSK_ASSIGN(const auto file, files::TextFile::Open(std::move(in), path_, options_, {}));
     if (file->format() != files::FileFormat::kCsv) return OkStatus();
+    // In `tusk ingest load`, the same flag says that there is no header.
+    if (!flags_.columns.empty() && !options_.csv.header && file->layout().names.size() == flags_.columns.size())
+      return InvalidArgument(
+          "the first row of " + path_ +
+          " may be a header, which --columns would replace; say so with --header true, or keep the row with --header false");
+    if (flags_.keeps_headings) return OkStatus();
     const auto heading = FindHeading(file->sample(), file->layout(), options_.spelling);
     if (!heading) return OkStatus();
     const std::string line = std::to_string(text::CountLineEndings({file->sample().data(), heading->text.data()}) + 1);
@@ -135,8 +141,8 @@ class FileLoad {
   Result<std::string> DefineSource() {
     std::string options;
     for (const auto& [name, value] : flags_.options) options += FormatSql(", {} = {}", SqlName(name), SqlString(value));
-    TUSK_TRY(Execute(FormatSql("CREATE TEMPORARY TABLE tusk_load_file () WITH (location = {}{})", SqlString("dfs://" + path_),
-                               RawSql(options)))
+    TUSK_TRY(Execute(FormatSql("CREATE TEMPORARY TABLE tusk_load_file () WITH (strict_fields = true, location = {}{})",
+                               SqlString("dfs://" + path_), RawSql(options)))
                  .status());
     TUSK_ASSIGN(const ResultPointer empty, Execute("SELECT * FROM pg_temp.tusk_load_file LIMIT 0"));
     const int width = PQnfields(empty.get());

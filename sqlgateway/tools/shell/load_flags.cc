@@ -37,6 +37,7 @@ constexpr ReaderOption kReaderOptions[] = {
     {"dates", "dmy|mdy", "The order of day and month in dates such as 01/02/2026"},
     {"dateformat", "FORMAT", "The format of dates, such as %d.%m.%y"},
     {"timestampformat", "FORMAT", "The format of timestamps"},
+    {"null_padding", "", "Fields that are missing at the end of a row are NULL"},
     {"all_varchar", "", "Makes all columns text"},
     {"normalize_names", "", "Turns a header such as Unit Price into unit_price"}};
 
@@ -106,6 +107,7 @@ std::optional<int> ParseLoadFlags(std::vector<std::string> arguments, LoadFlags*
 std::string FlagsAskedForBy(std::string_view message) {
   if (message.find("State the options header, skip") != message.npos)
     return "--skip N for the lines above the header, or --skip N --header false --columns A,B,... for all lines above the data";
+  if (message.find("does not fit the type") != message.npos) return "--all-varchar to load the columns of CSV as text";
   std::string flags;
   for (const ReaderOption& option : kReaderOptions) {
     if (message.find(std::string(" ").append(option.name).append(" = ")) == message.npos) continue;

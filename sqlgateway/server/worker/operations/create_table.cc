@@ -28,10 +28,12 @@
 #include "sqlgateway/server/worker/operations/partitions.h"
 #include "sqlgateway/server/worker/operations/sequences.h"
 #include "sqlgateway/server/worker/operations/user_objects.h"
+#include "sqlgateway/server/worker/read_versions.h"
 #include "sqlgateway/server/worker/row_changes.h"
 #include "sqlgateway/server/worker/run_query.h"
 #include "sqlgateway/server/worker/system/dumped_definition.h"
 #include "sqlgateway/server/worker/table_parts.h"
+#include "sqlgateway/storage/files/strict_options.h"
 #include "sqlgateway/storage/rowlog/dead_letters.h"
 #include "sqlgateway/storage/tables/keys.h"
 #include "sqlgateway/storage/tables/protocol_rules.h"
@@ -135,6 +137,11 @@ Result<Outcome> DefineFiles(Work& work, const dialect::CreateTable& create, cons
   TUSK_ASSIGN(const auto found, work.engine.Describe(FormatSql("SELECT * FROM {}", SqlName(schema, create.name.name))));
   if (definition.columns.empty()) {
     for (const engine::Column& column : found.columns) definition.columns.push_back({column.name, column.engine_type});
+    // The types fit only the samples, and a later 01234 must not become 1234.
+    TUSK_ASSIGN(const files::FileOptions reading, files::ParseFileOptions(files::FormatNamed(format), definition.options));
+    if (!files::IsEngineFormat(reading.format) && !reading.lenient && !reading.ignore_errors &&
+        OptionOf(create.options, files::kStrictTypesOption).empty())
+      definition.options.emplace_back(files::kStrictTypesOption, "true");
     work.transaction.Add(
         {warehouse::NameChange::Kind::kDefine, schema, create.name.name, "", "", catalog::ToJson(definition), true});
   }
@@ -380,6 +387,10 @@ Result<Outcome> CreateRelation(Work& work, const dialect::CreateTable& create, b
   TUSK_ASSIGN(warehouse::Written written, WriteQueryResult(work, target, *source));
   const uint64_t rows = written.rows;
   warehouse::AddChange(work, target, std::move(written), {}, "CREATE TABLE AS SELECT");
+  if (!create.view_text.empty() && !continuous) {
+    RecordReadVersions(work, &metadata);
+    warehouse::ChangeMetadata(work, target, std::move(metadata), "CREATE TABLE AS SELECT");
+  }
   return Outcome{"SELECT", nullptr, true, rows};
 }
 

@@ -60,6 +60,18 @@ class Load(unittest.TestCase):
         self.assertIn("zip text", self.cluster.tusk("load", self.write("city,zip\na,01234\nb,54321\nc,12345\n", "zips.csv")))
         self.assertIn("age bigint", self.cluster.tusk("load", self.write("name,age\na,1\nb,NA\nc,\nd,2\n", "ages.csv"), "--null", "NA"))
 
+    def test_nothing_after_the_sample_is_changed_or_dropped(self):
+        for early, late in [("12345", "01234"), ("1.5", "9007199254740993"), ("2026-01-01", "2026-01-02 10:00:00"),
+                            ("2026-01-01 09:00:00", "2026-01-02 10:00:00+05")]:
+            self.assert_refused("(?s)line 5002.*does not fit.*--all-varchar", self.write("a,b\n" + f"{'x' * 1000},{early}\n" * 5000 + f"x,{late}\n"))
+        rows = (json.dumps({"a": "x" * 1000, "b": {"c": 1}}) + "\n") * 5000
+        for late in ('{"a": "x", "late": 1}', '{"a": "x", "b": {"late": 1}}'):
+            self.assert_refused("late", self.write(rows + late, "parts.json"))
+
+    def test_new_names_replace_no_row_silently(self):
+        self.assert_refused("--header false", self.write("ann,Oslo\nbob,Rome\n"), "--columns", "name,city")
+        self.assert_loads(self.write(HEADER.upper() + ROWS), "--columns", "item,day,weight", "--header", "true")
+
     def test_an_ambiguous_file_names_the_flag(self):
         self.assert_refused(r"(?s): parts.csv, line 2: .*--dates dmy\|mdy", self.write("id,day\n1,01/02/2026\n"))
         self.cluster.tusk("load", "parts.csv", "--dates", "dmy", "--table", "days")
@@ -86,7 +98,7 @@ class Load(unittest.TestCase):
 
     def test_a_killed_load_leaves_no_copy(self):
         def has_copy():
-            listing = self.cluster.run("tusk", "dfs", "-find", "/", "-name", "load-_dev_stdin")
+            listing = self.cluster.run("tusk", "dfs", "-find", "/", "-name", "upload-_dev_stdin")
             return bool(listing.stdout) if listing.returncode == 0 else None
         with subprocess.Popen([self.cluster.program("tusk"), "load", "/dev/stdin"], stdin=subprocess.PIPE, env=self.cluster.environment()) as load:
             wait_until(has_copy, "the upload")
