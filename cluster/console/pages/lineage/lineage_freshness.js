@@ -20,7 +20,7 @@ function judgeMaterializedView(node, inputs, row) {
   const changed = inputs.find(({ change, definedMs }) => definedMs > node.changedMs
     || (change && (change.table in read ? change.version > read[change.table] : change.ms > node.changedMs)));
   if (changed) return condition('behind', `${changed.name} has changed since the last REFRESH MATERIALIZED VIEW.`);
-  const timeless = [node, ...inputs].find((one) => !one.change && one.kind !== 'view');
+  const timeless = [node, ...inputs].find((one) => one.kind === 'path' || (one.relation && !one.change && one.kind !== 'view'));
   return timeless && condition('unknown', `The last change of ${timeless.name} is not known.`);
 }
 

@@ -95,6 +95,7 @@ test('a materialized view is judged by what it has read', async (session) => {
   };
   await expect('m', 'BEGIN; CREATE TABLE t (n int); CREATE VIEW v AS SELECT n FROM t WHERE n > 5; CREATE MATERIALIZED VIEW m AS TABLE v; COMMIT', '');
   await expect('m', 'INSERT INTO t VALUES (1)', 'behind');
+  addFlow('ann', 'refresher', 'step.a.sql = "REFRESH MATERIALIZED VIEW m"');
   await expect('m', 'REFRESH MATERIALIZED VIEW m', '');
   await expect('m', 'BEGIN; INSERT INTO t VALUES (6); REFRESH MATERIALIZED VIEW m; COMMIT', '');
   await expect('m', `BEGIN; REFRESH MATERIALIZED VIEW m;\n\\! ${process.env.TUSK} sql -c 'INSERT INTO t VALUES (7)'\nCOMMIT`, 'behind');
