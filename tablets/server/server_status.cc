@@ -43,7 +43,8 @@ void AddTablets(JsonWriter& json, const ServerStatus& status, const CatalogView&
   using Shown = std::pair<std::string, const ServerStatus::Served*>;
   std::vector<Shown> shown;
   for (const ServerStatus::Served& tablet : status.tablets) {
-    if (const auto table = TableOfTablet(view, tablet.id); MayRead(reader, table)) shown.emplace_back(table->name(), &tablet);
+    const auto table = TableOfTablet(view, tablet.id);
+    if (MayRead(reader, table) && table->record().dropped_us() == 0) shown.emplace_back(table->name(), &tablet);
   }
   std::ranges::sort(shown, {}, [](const Shown& one) { return std::tie(one.first, one.second->range.start); });
   json.Array("hot_tablets", shown, [&](const Shown& one) {
