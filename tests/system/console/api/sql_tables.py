@@ -103,8 +103,8 @@ def check_an_upload_can_be_corrected(cluster):
     # Only a type that the user has chosen may change a value after the sample.
     upload = ann.upload("late.csv", b"x,y\n" + (b"x" * 1000 + b",12345\n") * 5000 + b"x,01234\n")
     for chosen in ({}, {"columns": [{"name": "x", "type": "varchar(2000)"}, {"name": "y", "type": "bigint"}]}):
-        refusal(400, "does not fit", ann.post, f"/uploads/{upload}/create", schema="public", table="late", **chosen)
-    assert ann.post(f"/uploads/{upload}/create", schema="public", table="late", columns=columns) == {"rows": "5001"}
+        refusal(400, "does not fit", ann.post, f"/uploads/{upload}/create", schema="public", table="late_zeros", **chosen)
+    assert ann.post(f"/uploads/{upload}/create", schema="public", table="late_zeros", columns=columns) == {"rows": "5001"}
     refusal(400, "empty", ann.upload, "empty.csv", b"")
     assert not uploaded_files(cluster)
 
