@@ -143,6 +143,7 @@ class KeyPushdown {
   // Returns a column, and the values that it may have where the condition is true.
   std::optional<std::pair<ColumnBinding, KeyValues>> KeysOfCondition(const Expression& condition) {
     const ExpressionType type = condition.GetExpressionType();
+    if (type == ExpressionType::BOUND_COLUMN_REF) return KeysOfMark(condition.Cast<duckdb::BoundColumnRefExpression>().Binding());
     if (type == ExpressionType::CONJUNCTION_OR) {
       std::optional<std::pair<ColumnBinding, KeyValues>> all;
       for (const auto& term : condition.Cast<duckdb::BoundConjunctionExpression>().GetChildren()) {
@@ -170,6 +171,19 @@ class KeyPushdown {
       if (!name) return std::nullopt;
       values = {*name};
     }
+    return std::pair(*column, std::move(values));
+  }
+
+  // The engine turns IN with a long list into a mark join, and the condition into a reference to the mark.
+  std::optional<std::pair<ColumnBinding, KeyValues>> KeysOfMark(ColumnBinding mark) {
+    const auto join = std::ranges::find_if(
+        joins_, [mark](const auto* one) { return one->join_type == JoinType::MARK && one->mark_index == mark.table_index; });
+    if (join == joins_.end() || (*join)->conditions.size() != 1) return std::nullopt;
+    const duckdb::JoinCondition& condition = (*join)->conditions.front();
+    if (!condition.IsComparison() || condition.GetComparisonType() != ExpressionType::COMPARE_EQUAL) return std::nullopt;
+    const auto column = KeyColumnOf(condition.GetLHS());
+    KeyValues values;
+    if (!column || !AddValues(condition.GetRHS(), &values)) return std::nullopt;
     return std::pair(*column, std::move(values));
   }
 
@@ -223,12 +237,21 @@ class KeyPushdown {
       case LogicalOperatorType::LOGICAL_EXPRESSION_GET:
         return std::ranges::all_of(op.Cast<duckdb::LogicalExpressionGet>().expressions,
                                    [&](auto& row) { return AddValues(*row[index], values); });
+      case LogicalOperatorType::LOGICAL_CHUNK_GET: return AddListed(op.Cast<duckdb::LogicalColumnDataGet>(), values);
       case LogicalOperatorType::LOGICAL_UNNEST:
         return AddElements(*op.expressions[index]->Cast<duckdb::BoundUnnestExpression>().Child(), values);
       case LogicalOperatorType::LOGICAL_EMPTY_RESULT: return true;
       case LogicalOperatorType::LOGICAL_GET: return AddScanned(op.Cast<duckdb::LogicalGet>(), column, values);
       default: return false;
     }
+  }
+
+  static bool AddListed(const duckdb::LogicalColumnDataGet& list, KeyValues* values) {
+    if (list.collection->ColumnCount() != 1) return false;
+    for (const duckdb::ColumnDataRow& row : list.collection->Rows()) {
+      if (const duckdb::Value value = row.GetValue(0); !value.IsNull()) values->insert(value.ToString());
+    }
+    return true;
   }
 
   static bool AddElements(const Expression& list, KeyValues* values) {

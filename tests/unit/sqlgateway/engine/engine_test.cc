@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "sqlgateway/execution/engine/dfs_files.h"
+#include "sqlgateway/execution/engine/virtual_scan.h"
 #include "tests/harness/fake_file_system.h"
 #include "tests/harness/java_answers/answers.h"
 
@@ -96,6 +97,28 @@ TEST_F(EngineTest, AnswersATextAnewEachTimeItComes) {
   }
   EXPECT_TRUE(engine_->SetTimeZone("Asia/Riyadh").ok());
   EXPECT_EQ(Ask(moment), "2026-01-01 03:00:00+03|");
+}
+
+TEST_F(EngineTest, AVirtualTableIsAskedOnlyForTheKeysOfALongList) {
+  size_t read = 0;
+  const auto letters = [&read](const VirtualScan& scan) {
+    const VirtualScan::Values* const wanted = scan.ValuesOf("name");
+    std::vector<std::vector<Cell>> rows;
+    for (char letter = 'a'; letter <= 'z'; ++letter) {
+      const std::string name(1, letter);
+      if (wanted == nullptr || wanted->contains(name)) rows.push_back({name});
+    }
+    read = rows.size();
+    return rows;
+  };
+  engine_->Add(VirtualTable{.name = "letters", .columns = {{"name", "VARCHAR"}}, .rows = letters, .keys = {"name"}});
+  const std::string count = "SELECT count(*) FROM letters() WHERE ", is_listed = "name IN ('a', 'c', 'e', 'g', 'i', 'k', 'none')";
+  EXPECT_EQ(Ask(count + is_listed), "6|");
+  EXPECT_EQ(read, 6u);
+  EXPECT_EQ(Ask(count + "NOT " + is_listed), "20|");
+  EXPECT_EQ(Ask(count + is_listed + " OR name = 'z'"), "7|");
+  EXPECT_EQ(Ask(count + is_listed + " OR name > 'x'"), "8|");
+  EXPECT_EQ(Ask("SELECT count(*), count_if(" + is_listed + ") FROM letters()"), "26|6|");
 }
 
 TEST_F(EngineTest, RepeatedQueriesOfLiteralsKeepTheirClauses) {
