@@ -1,6 +1,7 @@
 #include "sqlgateway/storage/catalog/catalog.h"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 #include "common/base/clock.h"
@@ -8,6 +9,7 @@
 #include "common/base/random.h"
 #include "common/base/try.h"
 #include "dfs/protocol/directory_owner.h"
+#include "mapreduce/distcp/parallel.h"
 #include "sqlgateway/storage/catalog/file_names.h"
 
 namespace tusk::sql::catalog {
@@ -20,6 +22,7 @@ constexpr int64_t kDayMillis = 24 * 3600 * 1000;
 constexpr std::string_view kComment = "user.comment";  // attribute of a schema's folder
 constexpr uint64_t kMaxDefinitionBytes = 16 << 20;
 constexpr size_t kMaxKept = 10'000, kMaxKeptDefinitions = 100'000;
+constexpr size_t kDefinitionsPerThread = 32;
 
 // PostgreSQL keeps those below 16,384 for itself.
 uint32_t OidOf(const dfs::FileStatus& status) { return 16'384 + static_cast<uint32_t>(status.inode.value() % 4'000'000'000u); }
@@ -30,6 +33,29 @@ bool IsReadableByAll(const dfs::FileStatus& status) { return !status.has_acl && 
 
 bool FitsAFile(const std::string& name) {
   return !name.empty() && FileNameOf(name).size() <= dfs::kMaxNameBytes && name.find('\0') == name.npos;
+}
+
+using DefinitionPtr = std::shared_ptr<const Definition>;
+
+Result<DefinitionPtr> ReadDefinitionFile(dfs::FileSystem& files, const std::string& path) {
+  TUSK_ASSIGN(const std::string text, dfs::ReadWholeFile(files, path, kMaxDefinitionBytes));
+  auto definition = ParseDefinition(text);
+  if (!definition.ok()) return definition.status().WithContext(path);
+  return std::make_shared<const Definition>(std::move(*definition));
+}
+
+// Reads many definitions concurrently, because each takes two round trips. The caller reads those that are null, and so
+// gets their errors.
+std::vector<DefinitionPtr> PrefetchDefinitions(dfs::FileSystem& files, const std::vector<const dfs::FileStatus*>& entries) {
+  std::vector<DefinitionPtr> definitions(entries.size());
+  const size_t threads = std::min(entries.size() / kDefinitionsPerThread, mr::distcp::kRequestThreads);
+  if (threads < 2) return definitions;
+  std::ignore = mr::distcp::ParallelFor(entries.size(), threads, [&](size_t index) {
+    auto read = ReadDefinitionFile(files, entries[index]->path);
+    if (read.ok()) definitions[index] = *read;
+    return read.status().code() == Code::kPermissionDenied ? OkStatus() : read.status();
+  });
+  return definitions;
 }
 
 }  // namespace
@@ -128,10 +154,8 @@ Result<Relation> Catalog::FromStatus(const std::string& schema, const dfs::FileS
   }
   Kept& kept = definitions_[status.inode.value()];
   if (!kept.definition || kept.modified_ms != status.modified_ms) {
-    TUSK_ASSIGN(const std::string text, dfs::ReadWholeFile(*files_, status.path, kMaxDefinitionBytes));
-    auto definition = ParseDefinition(text);
-    if (!definition.ok()) return definition.status().WithContext(status.path);
-    kept = {status.modified_ms, std::make_shared<const Definition>(std::move(*definition))};
+    TUSK_ASSIGN(DefinitionPtr definition, ReadDefinitionFile(*files_, status.path));
+    kept = {status.modified_ms, std::move(definition)};
   } else if (!IsReadableByAll(status)) {
     TUSK_TRY(files_->CheckAccess(status.path, kRead));  // another user may have read it
   }
@@ -145,6 +169,13 @@ Result<std::vector<Relation>> Catalog::Relations(const std::string& schema, Unre
   const auto entries = prefix.empty() ? files_->List(FolderOf(schema)) : ListWithPrefix(*files_, FolderOf(schema), prefix);
   if (!entries.ok() && entries.status().code() == Code::kNotFound) return std::vector<Relation>();
   TUSK_TRY(entries.status());
+  std::vector<const dfs::FileStatus*> unread;
+  for (const dfs::FileStatus& entry : *entries) {
+    if (entry.is_directory || definitions_.contains(entry.inode.value())) continue;
+    if (IsFileOf(prefix, NameOfFile(NameOf(entry)))) unread.push_back(&entry);
+  }
+  const std::vector<DefinitionPtr> prefetched = PrefetchDefinitions(*files_, unread);
+  for (size_t i = 0; i < unread.size(); ++i) definitions_[unread[i]->inode.value()] = {unread[i]->modified_ms, prefetched[i]};
   std::vector<Relation> relations;
   for (const dfs::FileStatus& entry : *entries) {
     if (!IsFileOf(prefix, NameOfFile(NameOf(entry)))) continue;

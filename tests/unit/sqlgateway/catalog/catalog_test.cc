@@ -25,6 +25,18 @@ class CatalogTest : public ::testing::Test {
   Catalog catalog_;
 };
 
+TEST_F(CatalogTest, ListsManyDefinitionsOrSaysWhichReadFailed) {
+  for (int i = 100; i < 400; ++i)
+    files_->Put("/warehouse/public/" + std::to_string(i), ToJson({.text = "SELECT " + std::to_string(i)}));
+  files_->SetFault(
+      [](std::string_view, const std::string& path) { return path.ends_with("/250") ? IoError("planted") : OkStatus(); });
+  EXPECT_EQ(catalog_.Relations("public").status().code(), Code::kIoError);
+  files_->SetFault({});
+  const std::vector<Relation> views = catalog_.Relations("public").value();
+  EXPECT_EQ(views.size(), 300u);
+  for (const Relation& view : views) EXPECT_EQ(view.definition->text, "SELECT " + view.name);
+}
+
 TEST_F(CatalogTest, ShowsWhatLiesInTheWarehouse) {
   ASSERT_TRUE(static_cast<dfs::FileSystem&>(*files_).Mkdirs("/warehouse/public/orders/_delta_log").ok());
   files_->Put("/warehouse/public/recent", ToJson({.text = "SELECT 1"}));
