@@ -87,6 +87,7 @@ class FileQueryPlanner {
       shown = stored_;
       shown.insert(shown.end(), path_columns_.begin(), path_columns_.end());
     }
+    TUSK_TRY(files::CheckStrictColumns(query_.options, shown.size()));
     for (size_t i = 0; i < shown.size(); ++i) {
       const auto& [name, type, is_required] = shown[i];
       const bool is_in_path = HasColumnNamed(path_columns_, name);
@@ -350,6 +351,7 @@ class FileQueryPlanner {
     if (stored_.empty() && !is_declared())
       return Refuse(sqlstate::kBadCopyFormat, "cannot infer columns from " + query_.path + ", which has no rows",
                     "Declare the columns in an external table.");
+    if (is_declared()) files::RenumberStrictColumns(query_.columns, stored_, &table.options);
     table.columns = stored_;
     for (const TextColumn& column : path_columns_) table.partition_columns.push_back(column.name);
     return MarkFiles(engine::ToMetadata(table), /*has_ranges=*/true);
@@ -416,6 +418,11 @@ class FileQueryPlanner {
     for (const TextColumn& column : stored_) {
       if (found_.has_names && !options_.lenient && !HasColumnNamed(parquet_columns_, column.name))
         return Refuse(sqlstate::kUndefinedColumn, "the files in " + query_.path + " have no column \"" + column.name + "\"");
+    }
+    for (const TextColumn& field : parquet_columns_) {
+      if (is_declared() && files::HasStrictFields(query_.options) && !HasColumnNamed(query_.columns, field.name))
+        return Refuse(sqlstate::kBadCopyFormat, query_.path + ": there is no column for \"" + field.name + "\"",
+                      "Add the column, or leave out strict_fields.");
     }
     const auto is_in_files = [this](const TextColumn& column) { return HasColumnNamed(parquet_columns_, column.name); };
     if (path_columns_.empty() && !files_.empty() && std::ranges::all_of(stored_, is_in_files)) return ReadParquet(false);

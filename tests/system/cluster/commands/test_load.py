@@ -68,6 +68,22 @@ class Load(unittest.TestCase):
         for late in ('{"a": "x", "late": 1}', '{"a": "x", "b": {"late": 1}}'):
             self.assert_refused("late", self.write(rows + late, "parts.json"))
 
+    def test_strict_options_are_obeyed_or_refused(self):
+        def read(columns, options):
+            ran = self.cluster.run("tusk", "sql", "-qAtc", f"CREATE TEMP TABLE s ({columns}) WITH ({options}); TABLE s")
+            return ran.stdout + ran.stderr
+        self.cluster.tusk("dfs", "-mkdir", "-p", "/strict/k=7")
+        self.cluster.tusk("dfs", "-put", "-", "/strict/k=7/a.csv", stdin="a,b\n012,5\n")
+        columns, files = "k int, a bigint, b bigint", "format = csv, header = true, location = '/strict', strict_types = "
+        self.assertEqual(read(columns, files + "'1,3'"), "7|12|5\n")
+        self.assertIn("does not fit", read(columns, files + "'2'"))
+        for absent in ("'4'", "'0'", "'1 2'"):
+            self.assertIn("from 1 to 3", read(columns, files + absent))
+        self.cluster.tusk("sql", "-c", "COPY (SELECT 1 AS a, 2 AS b) TO 'dfs:///strict.parquet'")
+        files = "format = parquet, location = '/strict.parquet', strict_fields = "
+        self.assertEqual(read("a int", files + "false"), "1\n")
+        self.assertIn('no column for "b"', read("a int", files + "true"))
+
     def test_new_names_replace_no_row_silently(self):
         self.assert_refused("--header false", self.write("ann,Oslo\nbob,Rome\n"), "--columns", "name,city")
         self.assert_loads(self.write(HEADER.upper() + ROWS), "--columns", "item,day,weight", "--header", "true")
