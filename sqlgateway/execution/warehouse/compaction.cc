@@ -31,8 +31,10 @@ Status CompactFiles(Context& context, const Target& target, const std::vector<ta
   // The rows stay as they are, and so do the change files that describe them.
   const TableChange* before = context.transaction.Find(target.relation.folder);
   std::vector<tables::DataFile> change_files = before == nullptr ? std::vector<tables::DataFile>() : before->change_files;
-  AddChange(context, target, std::move(compacted), std::move(gone), operation.c_str());
-  context.transaction.Find(target.relation.folder)->change_files = std::move(change_files);
+  AddChange(context, target, std::move(compacted), std::move(gone), "OPTIMIZE");
+  TableChange& change = *context.transaction.Find(target.relation.folder);
+  change.change_files = std::move(change_files);
+  change.operation = operation;
   return OkStatus();
 }
 

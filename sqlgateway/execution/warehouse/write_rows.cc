@@ -13,6 +13,7 @@
 #include "sqlgateway/execution/warehouse/model_property.h"
 #include "sqlgateway/execution/warehouse/numeric_scales.h"
 #include "sqlgateway/execution/warehouse/partitions.h"
+#include "sqlgateway/execution/warehouse/read_versions.h"
 #include "sqlgateway/execution/warehouse/row_conditions.h"
 #include "sqlgateway/execution/warehouse/sequences.h"
 #include "sqlgateway/storage/tables/protocol_rules.h"
@@ -262,6 +263,7 @@ void AddChange(Context& context, const Target& target, Written written, std::vec
   TableChange& change =
       context.transaction.Change(target.relation.schema, target.relation.name, target.relation.folder, target.snapshot);
   change.operation = operation;
+  if (change.operation != "OPTIMIZE") RetractReadVersions(context.transaction, change);
   change.depends_on_all_rows |= depends;
   // Change files describe a commit only if they describe all of it.
   change.change_files.clear();
@@ -287,6 +289,7 @@ void ChangeMetadata(Context& context, const Target& target, tables::Metadata met
       context.transaction.Change(target.relation.schema, target.relation.name, target.relation.folder, target.snapshot);
   change.metadata = std::move(metadata);
   change.operation = operation;
+  RetractReadVersions(context.transaction, change);
 }
 
 Result<std::vector<std::vector<engine::Cell>>> ReadAllRows(Context& context, const std::string& sql) {

@@ -15,6 +15,7 @@
 #include "sqlgateway/execution/warehouse/file_tables.h"
 #include "sqlgateway/execution/warehouse/indexed_dependencies.h"
 #include "sqlgateway/execution/warehouse/kafka_tables.h"
+#include "sqlgateway/execution/warehouse/read_versions.h"
 #include "sqlgateway/execution/warehouse/table_properties.h"
 #include "sqlgateway/language/dialect/model_syntax.h"
 #include "sqlgateway/server/worker/operations/convert_files.h"
@@ -28,7 +29,6 @@
 #include "sqlgateway/server/worker/operations/partitions.h"
 #include "sqlgateway/server/worker/operations/sequences.h"
 #include "sqlgateway/server/worker/operations/user_objects.h"
-#include "sqlgateway/server/worker/read_versions.h"
 #include "sqlgateway/server/worker/row_changes.h"
 #include "sqlgateway/server/worker/run_query.h"
 #include "sqlgateway/server/worker/system/dumped_definition.h"
@@ -388,7 +388,7 @@ Result<Outcome> CreateRelation(Work& work, const dialect::CreateTable& create, b
   const uint64_t rows = written.rows;
   warehouse::AddChange(work, target, std::move(written), {}, "CREATE TABLE AS SELECT");
   if (!create.view_text.empty() && !continuous) {
-    RecordReadVersions(work, &metadata);
+    warehouse::RecordReadVersions(work, &metadata);
     warehouse::ChangeMetadata(work, target, std::move(metadata), "CREATE TABLE AS SELECT");
   }
   return Outcome{"SELECT", nullptr, true, rows};

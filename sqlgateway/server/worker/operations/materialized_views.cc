@@ -8,11 +8,11 @@
 #include "common/process/installation.h"
 #include "sqlgateway/execution/warehouse/analysis.h"
 #include "sqlgateway/execution/warehouse/data_files.h"
+#include "sqlgateway/execution/warehouse/read_versions.h"
 #include "sqlgateway/execution/warehouse/user_objects.h"
 #include "sqlgateway/server/worker/authorize.h"
 #include "sqlgateway/server/worker/operations/dependents.h"
 #include "sqlgateway/server/worker/operations/time_literals.h"
-#include "sqlgateway/server/worker/read_versions.h"
 #include "sqlgateway/server/worker/settings.h"
 #include "sqlgateway/server/worker/table_parts.h"
 #include "sqlgateway/views/view_state.h"
@@ -103,7 +103,7 @@ Status Refresh(Work& work, const dialect::RefreshMaterializedView& refresh) {
     // The values are those that CREATE TABLE AS would store.
     TUSK_ASSIGN(const analyzer::Analyzed analyzed, warehouse::AnalyzeText(work, "CREATE TABLE refreshed AS " + view->text));
     TUSK_TRY(write(std::get<dialect::CreateTable>(analyzed.statement.body).source.value()));
-    RecordReadVersions(work, &metadata);
+    warehouse::RecordReadVersions(work, &metadata);
   }
   if (continuous && work.transaction.Find(relation.folder) == nullptr) {
     // The view's job has gone on committing. Its rows are replaced as well, or a busy view could never be refreshed.

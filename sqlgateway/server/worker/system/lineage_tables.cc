@@ -8,10 +8,10 @@
 
 #include "sqlgateway/execution/warehouse/engine_calls.h"
 #include "sqlgateway/execution/warehouse/foreign_tables.h"
+#include "sqlgateway/execution/warehouse/read_versions.h"
 #include "sqlgateway/execution/warehouse/user_objects.h"
 #include "sqlgateway/language/dialect/references.h"
 #include "sqlgateway/language/dialect/system_names.h"
-#include "sqlgateway/server/worker/read_versions.h"
 #include "sqlgateway/storage/tables/log_names.h"
 #include "sqlgateway/storage/tables/log_reader.h"
 
@@ -141,7 +141,7 @@ CatalogRows RelationChangeRows(SystemCatalog& catalog, const engine::VirtualScan
     const int64_t time_ms = info.in_commit_ms.value_or(info.time_ms);
     rows.push_back(MakeRow(relation.schema, relation.name, described->kind, time_ms == 0 ? std::nullopt : std::optional(time_ms),
                            UnlessEmpty(info.operation), UnlessEmpty(info.user), version, UnlessEmpty(metadata.id),
-                           described->is_populated, UnlessEmpty(metadata.configuration[kReadVersionsProperty])));
+                           described->is_populated, UnlessEmpty(metadata.configuration[warehouse::kReadVersionsProperty])));
   }
   return rows;
 }

@@ -98,6 +98,10 @@ test('a materialized view is judged by what it has read', async (session) => {
   addFlow('ann', 'refresher', 'step.a.sql = "REFRESH MATERIALIZED VIEW m"');
   await expect('m', 'REFRESH MATERIALIZED VIEW m', '');
   await expect('m', 'BEGIN; INSERT INTO t VALUES (6); REFRESH MATERIALIZED VIEW m; COMMIT', '');
+  await expect('m', 'BEGIN; INSERT INTO t VALUES (6); REFRESH MATERIALIZED VIEW m; INSERT INTO t VALUES (8); COMMIT', 'behind');
+  // The commit compacts these files.
+  await expect('m', `BEGIN; ${'INSERT INTO t VALUES (6);'.repeat(40)} REFRESH MATERIALIZED VIEW m; COMMIT`, '');
+  await expect('early', 'BEGIN; CREATE TABLE u (n int); CREATE MATERIALIZED VIEW early AS TABLE u; INSERT INTO u VALUES (1); COMMIT', 'behind');
   await expect('m', `BEGIN; REFRESH MATERIALIZED VIEW m;\n\\! ${process.env.TUSK} sql -c 'INSERT INTO t VALUES (7)'\nCOMMIT`, 'behind');
   await expect('m', 'SET tusk.mode = batch; REFRESH MATERIALIZED VIEW m', '');
   await expect('m', 'CREATE OR REPLACE VIEW v AS TABLE t', 'behind');
