@@ -48,14 +48,15 @@ void AddSchedulerPages(http::HttpServer& server, observe::Metrics& metrics, Flow
   };
   http::AddDaemonPages(server, {.title = "Scheduler", .metrics = &metrics, .ready = ready, .status_json = status});
   http::AddPageFiles(server, FlowPageFiles());
-  server.Route("GET", "/lineage.json", [&parts, &master, &access](const http::Request& request) {
+  const auto lineage = std::make_shared<LineageWriter>();
+  server.Route("GET", "/lineage.json", [&parts, &master, &access, lineage](const http::Request& request) {
     const std::string viewer = access.ViewerOf(request.user).is_administrator ? "" : request.user;
     const int64_t now_ms = Clock::System().WallMillis();
     const auto conditions = parts.loop.CallBlocking([&] {
       const auto leadership = master.leadership();
       return leadership ? std::optional(ConditionsOfFlows(leadership->scheduler(), viewer, now_ms)) : std::nullopt;
     });
-    if (conditions) return http::Response::Json(LineageJson(*conditions, now_ms));
+    if (conditions) return http::Response::Json(lineage->ToJson(*conditions, now_ms));
     return parts.loop.CallBlocking([&] { return RedirectToLeader(parts.group.status(), request); });
   });
   server.Route("GET", "/", [](const http::Request& request) {

@@ -5,7 +5,6 @@
 #include "common/base/json_writer.h"
 #include "workflow/core/explain.h"
 #include "workflow/page/flow_overview.h"
-#include "workflow/plan/flow_lineage.h"
 
 namespace tusk::flow {
 namespace {
@@ -58,12 +57,28 @@ FlowConditions ConditionsOfFlows(const Scheduler& scheduler, const std::string& 
   return conditions;
 }
 
-std::string LineageJson(const FlowConditions& conditions, int64_t now_ms) {
+const FlowLineage& LineageWriter::Scanned(const FlowCondition& condition, int64_t now_ms) {
+  constexpr int64_t kUnscheduledSeconds = 900;
+  const int64_t now_s = now_ms / 1000;
+  Scan& scan = scans_[condition.name];
+  if (!condition.flow) {
+    scan = {};
+  } else if (scan.flow.lock() != condition.flow || scan.owner != condition.owner || now_s >= scan.valid_until_s) {
+    // Without a schedule, names have the present time. In every zone, an hour begins at a quarter of one in UTC.
+    const int64_t until_s = condition.flow->NextTime(now_s).value_or(now_s - now_s % kUnscheduledSeconds + kUnscheduledSeconds);
+    scan = {condition.flow, condition.owner, until_s, LineageOf(*condition.flow, condition.owner, now_ms)};
+  }
+  return scan.lineage;
+}
+
+std::string LineageWriter::ToJson(const FlowConditions& conditions, int64_t now_ms) {
+  const std::lock_guard lock(mutex_);
+  std::erase_if(scans_, [](const auto& entry) { return entry.second.flow.expired(); });
   return JsonObject([&](JsonWriter& json) {
     const auto add = [&](const LineageItem& dataset) { json.Object("kind", dataset.kind, "name", dataset.name); };
     json.Add("hidden", conditions.hidden);
     json.Array("flows", conditions.flows, [&](const FlowCondition& one) {
-      const FlowLineage lineage = one.flow ? LineageOf(*one.flow, one.owner, now_ms) : FlowLineage();
+      const FlowLineage& lineage = Scanned(one, now_ms);
       json.Object([&] {
         json.Add("name", one.name, "owner", one.owner, "state", one.state, "why", one.why);
         json.AddUnlessEmpty("started_ms", one.started_ms, "succeeded_ms", one.succeeded_ms);

@@ -2,10 +2,14 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
+#include <memory>
+#include <mutex>
 #include <string>
 #include <vector>
 
 #include "workflow/core/scheduler.h"
+#include "workflow/plan/flow_lineage.h"
 
 namespace tusk::flow {
 
@@ -28,7 +32,23 @@ struct FlowConditions {
 
 // `viewer` is as in ServeFlows. Files that were run once are left out. Thread: the Scheduler's.
 FlowConditions ConditionsOfFlows(const Scheduler& scheduler, const std::string& viewer, int64_t now_ms);
-// This scans all scripts. Thread: any.
-std::string LineageJson(const FlowConditions& conditions, int64_t now_ms);
+
+// Scans a flow's scripts again only when the flow or its next run is another one. Thread: any.
+class LineageWriter {
+ public:
+  std::string ToJson(const FlowConditions& conditions, int64_t now_ms);
+
+ private:
+  struct Scan {
+    std::weak_ptr<const Flow> flow{};
+    std::string owner{};
+    int64_t valid_until_s = 0;
+    FlowLineage lineage{};
+  };
+  const FlowLineage& Scanned(const FlowCondition& condition, int64_t now_ms);
+
+  std::mutex mutex_;
+  std::map<std::string, Scan> scans_;
+};
 
 }  // namespace tusk::flow

@@ -1,6 +1,6 @@
 // What the pages are made with: elements from values, changes in place, and figures in words. Text becomes text nodes, never markup.
 
-const kSvg = new Set(['svg', 'rect']);
+const kSvg = new Set(['svg', 'rect', 'path', 'title', 'foreignObject']);
 
 // h('a', {href: '/', onclick: f}, 'text', [more, nodes], null)
 export function h(tag, attributes, ...children) {

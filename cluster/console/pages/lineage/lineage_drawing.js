@@ -13,17 +13,10 @@ export function freshnessOf({ changedMs, succeededMs, figure, kind }) {
   return changedMs ? `changed ${ago(changedMs)}` : figure || '';
 }
 
-function svg(tag, attributes, ...children) {
-  const element = document.createElementNS('http://www.w3.org/2000/svg', tag);
-  for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, value);
-  element.append(...children);
-  return element;
-}
-
 function box({ node, x, y }, { subject, affected }) {
   const isMarked = affected.has(node) && (node.level ?? 'good') === 'good';
   const classes = ['box', isMarked ? 'affected' : node.level, kProcesses.has(node.kind) && 'process'].filter(Boolean).join(' ');
-  return svg('foreignObject', { x: x - kBox.width / 2, y, ...kBox },
+  return h('foreignObject', { x: x - kBox.width / 2, y, ...kBox },
     h('a', { href: addressOf(node), class: classes, title: node.name, 'aria-current': node === subject && 'page' },
       h('span', null, h('small', null, node.kind), ' ', h('small', { class: 'state' }, isMarked ? 'affected' : node.state)), ' ',
       h('b', null, node.name), ' ', h('small', null, freshnessOf(node))));
@@ -36,8 +29,8 @@ function arrow({ from, to, places, isUpwards }, { affected }) {
   });
   const start = `M${places[0].x},${places[0].y + kBox.height}`;
   const head = isUpwards ? `${start}m-4,6l4,-6l4,6` : 'm-4,-6l4,6l4,-6';
-  return svg('path', { d: start + curves.join('') + head, class: affected.has(from) ? 'affected' : '' },
-    svg('title', {}, `${from.name} \u2192 ${to.name}`));
+  return h('path', { d: start + curves.join('') + head, class: affected.has(from) ? 'affected' : '' },
+    h('title', {}, `${from.name} \u2192 ${to.name}`));
 }
 
 // Nodes that are not connected get separate pictures, which wrap like words.
@@ -48,7 +41,7 @@ export function drawing(nodes, marks) {
     const part = reachable(first, (node) => [...node.inputs, ...node.outputs].filter((one) => left.has(one)));
     for (const node of part) left.delete(node);
     const { width, height, boxes, edges } = layOut(part);
-    pictures.push(h('div', null, svg('svg', { width, height }, ...edges.map((edge) => arrow(edge, marks)), ...boxes.map((one) => box(one, marks)))));
+    pictures.push(h('div', null, h('svg', { width, height }, ...edges.map((edge) => arrow(edge, marks)), ...boxes.map((one) => box(one, marks)))));
   }
   return h('section', { class: 'lineage', 'aria-label': 'Graph' }, pictures);
 }

@@ -3,7 +3,7 @@
 // A node has a `kind` and a `name`, `inputs` and `outputs`, and perhaps a `state` with its `level`, a `detail` and a page (`href`).
 // The level is 'bad' or 'warn' for a fault, and 'advice' for another reason why data may be old.
 import { bytes, duration } from './page.js';
-import { overlappingPaths, plainPath } from './lineage_paths.js';
+import { fixedPartOf, overlappingPaths, plainPath } from './lineage_paths.js';
 
 const kMaxLagMs = 60_000;
 const kLevels = new Map(Object.entries({
@@ -38,17 +38,22 @@ export class Graph {
     for (const stream of streams?.streams ?? []) this.#addStream(stream);
     for (const entry of ingest?.tables ?? []) this.#addIngest(entry);
     const paths = [...this.nodes.values()].filter((node) => node.kind === 'path');
-    const feeds = ([written, read]) => written.inputs.size > 0 && read.outputs.size > 0;
-    for (const pair of overlappingPaths(paths).filter(feeds)) connect(...pair);
+    const written = paths.filter((node) => node.inputs.size > 0), read = paths.filter((node) => node.outputs.size > 0);
+    for (const [from, to] of overlappingPaths(written, read)) connect(from, to);
   }
 
   table({ schema, name }) {
-    return Object.assign(this.#node('table', `${schema}.${name}`, tableId({ schema, name })), { relation: { schema, name } });
+    const node = this.#node('table', `${schema}.${name}`, tableId({ schema, name }));
+    node.relation ??= { schema, name };
+    return node;
   }
 
   #node(kind, name, id = `${kind} ${name}`) {
-    if (!this.nodes.has(id)) this.nodes.set(id, { id, kind, name, inputs: new Set(), outputs: new Set() });
-    return this.nodes.get(id);
+    const known = this.nodes.get(id);
+    if (known) return known;
+    const node = { id, kind, name, inputs: new Set(), outputs: new Set() };
+    this.nodes.set(id, node);
+    return node;
   }
 
   #data({ kind, name }, user) {
@@ -56,14 +61,14 @@ export class Graph {
     if (kind !== 'path') return this.#node(kind, name);
     if (name.startsWith('kafka://')) return this.#node('topic', name.split('/').at(-1));
     const node = this.#node(kind, plainPath(name, user));
-    const directory = node.name.replace(/\/[^/]*[*?[{].*/s, '');
-    if (node.name.startsWith('/')) node.href = `/explorer${directory.split('/').map(encodeURIComponent).join('/')}`;
+    if (node.name.startsWith('/')) node.href = `/explorer${encodeURIComponent(fixedPartOf(node.name)).replaceAll('%2F', '/')}`;
     return node;
   }
 
   // What a process both reads and writes is only its output. A stream's lists come from a file that its owner can change.
   #addProcess(node, { reads, writes }, user) {
-    const data = (list) => [list].flat().filter((one) => typeof one?.name === 'string' && typeof one.kind === 'string').map((one) => this.#data(one, user));
+    const data = (list) => (Array.isArray(list) ? list : [])
+      .filter((one) => typeof one?.name === 'string' && typeof one.kind === 'string').map((one) => this.#data(one, user));
     for (const output of data(writes)) connect(node, output);
     for (const input of data(reads)) if (!node.outputs.has(input)) connect(input, node);
   }

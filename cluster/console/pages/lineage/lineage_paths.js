@@ -13,20 +13,30 @@ function mayBeSameName(a, b) {
   return a === b || begins(a, b) || begins(b, a);
 }
 
-// Returns the pairs of nodes of which one may lie in the other, in both orders.
-export function overlappingPaths(nodes) {
+// Returns the path's names up to the first one with a wildcard.
+export const fixedPartOf = (path) => path.replace(/(^|\/)[^/]*[*?[{].*/s, '');
+
+// Returns the pairs [inner, outer] in which the first path may lie in the second.
+function nestedPaths(inners, outers) {
+  if (inners.length === 0 || outers.length === 0) return [];
   const byDirectory = new Map();
-  const paths = nodes.map((node) => {
-    const parts = node.name.split('/');
-    const wildcard = parts.findIndex((part) => kWildcard.test(part));
-    return { node, parts, fixed: wildcard < 0 ? parts : parts.slice(0, wildcard) };
-  });
-  for (const path of paths) {
-    const directory = path.fixed.join('/');
+  for (const outer of outers) {
+    const directory = fixedPartOf(outer.name);
     if (!byDirectory.has(directory)) byDirectory.set(directory, []);
-    byDirectory.get(directory).push(path);
+    byDirectory.get(directory).push(outer);
   }
-  return paths.flatMap(({ node, parts, fixed }) => fixed.flatMap((_, at) => byDirectory.get(fixed.slice(0, at + 1).join('/')) ?? [])
-    .filter((other) => other.node !== node && other.parts.every((part, at) => at >= parts.length || mayBeSameName(part, parts[at])))
-    .flatMap((other) => [[node, other.node], [other.node, node]]));
+  const pairs = [];
+  for (const inner of inners) {
+    const parts = inner.name.split('/'), fixed = `${fixedPartOf(inner.name)}/`;
+    const fits = (part, at) => at >= parts.length || mayBeSameName(part, parts[at]);
+    for (let end = fixed.indexOf('/'); end >= 0; end = fixed.indexOf('/', end + 1)) {
+      for (const outer of byDirectory.get(fixed.slice(0, end)) ?? []) {
+        if (outer !== inner && outer.name.split('/').every(fits)) pairs.push([inner, outer]);
+      }
+    }
+  }
+  return pairs;
 }
+
+// Returns the pairs of a written and a read node of which one may lie in the other.
+export const overlappingPaths = (written, read) => [...nestedPaths(written, read), ...nestedPaths(read, written).map((pair) => pair.reverse())];

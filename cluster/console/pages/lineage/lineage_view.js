@@ -36,13 +36,18 @@ function choose(graph) {
 // Returns the paths through the nodes, those of the first one first.
 function pathsThrough(starts) {
   const found = new Set(), seen = { inputs: new Set(), outputs: new Set() };
-  for (const start of starts) {
-    for (const side of ['inputs', 'outputs']) {
-      for (const node of reachable(start, (one) => (seen[side].has(one) ? [] : one[side]))) {
-        seen[side].add(node);
-        found.add(node);
-      }
+  const follow = (start, side) => {
+    const queue = [start];
+    for (const node of queue) {
+      if (seen[side].has(node)) continue;
+      seen[side].add(node);
+      found.add(node);
+      for (const next of node[side]) queue.push(next);
     }
+  };
+  for (const start of starts) {
+    follow(start, 'inputs');
+    follow(start, 'outputs');
   }
   return [...found];
 }

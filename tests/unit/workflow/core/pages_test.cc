@@ -2,6 +2,8 @@
 
 #include "tests/unit/workflow/core/rig.h"
 #include "workflow/page/flow_metrics.h"
+#include "workflow/page/lineage_json.h"
+#include "workflow/toml/toml_flow.h"
 
 namespace tusk::flow {
 namespace {
@@ -67,6 +69,20 @@ TEST_F(FlowPagesTest, MetricsCountFailedAndLateRunsUntilTheyAreRepaired) {
   ASSERT_TRUE(scheduler_->Rerun({"f", January(1)}, {}, now_ms_).ok());
   EndAll();
   expect(scheduler_.get(), "0", "0");
+}
+
+TEST(LineageWriter, FollowsANewDefinitionAndANewDay) {
+  const auto importing = [](const std::string& table) {
+    const std::string text = "step.a.run = 'tusk sqoop import --table s --hive-table " + table + "'";
+    return FlowConditions{
+        {{"f", "ann", ReadTomlFlow({.format = "toml", .main = "f.toml", .files = {{"f.toml", text}}}).value()}}};
+  };
+  constexpr int64_t kFirstOfFebruaryMs = 1'706'745'600'000;
+  LineageWriter writer;
+  const FlowConditions fixed = importing("orders"), daily = importing("t${day}");
+  EXPECT_THAT(writer.ToJson(fixed, kFirstOfFebruaryMs - 1), HasSubstr("orders"));
+  EXPECT_THAT(writer.ToJson(daily, kFirstOfFebruaryMs - 1), HasSubstr("t2024-01-31"));
+  EXPECT_THAT(writer.ToJson(daily, kFirstOfFebruaryMs), HasSubstr("t2024-02-01"));
 }
 
 }  // namespace
