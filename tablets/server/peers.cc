@@ -15,6 +15,15 @@ namespace {
 
 constexpr std::chrono::milliseconds kPeerPollInterval{100};
 
+// gRPC reads its sockets only while somebody polls. Otherwise an idle channel stays ready for five seconds after its server has
+// died, which delays the takeover and leaves the outcome of the next write unknown.
+void NoticeClosedConnections() {
+  thread_local grpc::CompletionQueue idle;
+  void* tag = nullptr;
+  bool is_ok = false;
+  CHECK_EQ(idle.AsyncNext(&tag, &is_ok, gpr_inf_past(GPR_CLOCK_MONOTONIC)), grpc::CompletionQueue::TIMEOUT);
+}
+
 }  // namespace
 
 Result<Credentials> PeerCredentials(const config::Config& config) {
@@ -43,6 +52,7 @@ Result<std::shared_ptr<Peers::Peer>> Peers::Connect(const std::string& server) {
   }
   const std::shared_ptr<Peer> peer = peers_[server];
   lock.unlock();
+  NoticeClosedConnections();
   // Without a connection nothing has been sent, so even an increment can safely be tried again.
   if (peer->channel->GetState(true) == GRPC_CHANNEL_READY ||
       peer->channel->WaitForConnected(std::chrono::system_clock::now() + kPeerPollInterval)) {

@@ -46,6 +46,21 @@ def stop_servers():
     wait_until(lambda: not running(), "the tablet servers have stopped")
 
 
+class Takeover(unittest.TestCase):
+    def test_a_write_after_a_death_waits_for_the_new_owner(self):
+        """The write has the server's time, so the client cannot repeat it."""
+        cluster.tusk("tablets", "create", "taken", "f")
+        self.addCleanup(cluster.tusk, "tablets", "drop", "taken")
+        self.addCleanup(cluster.restart, "down")
+        for node in NODES * 2:
+            cluster.restart("down")
+            wait_until(lambda: total("ready") == len(NODES), "both servers are ready")
+            cluster.tusk("tablets", "put", "taken", "a", "f:x", "before")
+            cluster.kill(f"node{node}/tabletserver")
+            cluster.tusk("tablets", "put", "taken", "a", "f:x", "after")
+            self.assertRegex(cluster.tusk("tablets", "get", "taken", "a"), "^.*after")
+
+
 class Doctor(unittest.TestCase):
     def table(self, name):
         table = Server(cluster, 1).create(name, {"f": {}})
