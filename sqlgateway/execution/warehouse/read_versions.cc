@@ -2,18 +2,24 @@
 
 #include <boost/json.hpp>
 
+#include "common/text/hex.h"
+#include "sqlgateway/storage/tables/uuid.h"
+
 namespace tusk::sql::warehouse {
 
-void RecordReadVersions(Context& context, tables::Metadata* view) {
+void RecordReadVersions(Context& context, const std::string& view_folder, tables::Metadata* view) {
   boost::json::object versions;
   for (const auto& [folder, table] : context.names.seen()) {
-    const TableChange* const own = context.transaction.Find(folder);
-    if (table->metadata.id != view->id)
+    if (folder == view_folder) continue;
+    TableChange* const own = context.transaction.Find(folder);
+    if (own != nullptr && own->base < 0) {
+      // A new table would get its id only at the commit.
+      std::string& id = own->metadata.value().id;
+      if (id.empty()) id = text::UuidText(tables::RandomUuid());
+      versions[id] = 0;
+    } else {
       versions[table->metadata.id] = table->version + (own == nullptr || own->OnlyLocks() ? 0 : 1);
-  }
-  // Reads of the tables that the transaction has created are not noted, so these all count as read.
-  for (const TableChange& table : context.transaction.tables()) {
-    if (table.base < 0 && table.metadata && table.metadata->id != view->id) versions[table.metadata->id] = 0;
+    }
   }
   view->configuration[kReadVersionsProperty] = boost::json::serialize(versions);
 }

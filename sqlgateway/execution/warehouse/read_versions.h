@@ -10,7 +10,7 @@ namespace tusk::sql::warehouse {
 inline constexpr char kReadVersionsProperty[] = "tusk.read_versions";
 
 // Call this after the view's query has run. What the transaction itself has written will be the table's next version.
-void RecordReadVersions(Context& context, tables::Metadata* view);
+void RecordReadVersions(Context& context, const std::string& view_folder, tables::Metadata* view);
 // Call this when the transaction changes a table. The views that it has refreshed so far have not read all of the next version.
 void RetractReadVersions(Transaction& transaction, const TableChange& table);
 

@@ -388,7 +388,7 @@ Result<Outcome> CreateRelation(Work& work, const dialect::CreateTable& create, b
   const uint64_t rows = written.rows;
   warehouse::AddChange(work, target, std::move(written), {}, "CREATE TABLE AS SELECT");
   if (!create.view_text.empty() && !continuous) {
-    warehouse::RecordReadVersions(work, &metadata);
+    warehouse::RecordReadVersions(work, folder, &metadata);
     warehouse::ChangeMetadata(work, target, std::move(metadata), "CREATE TABLE AS SELECT");
   }
   return Outcome{"SELECT", nullptr, true, rows};

@@ -103,7 +103,7 @@ Status Refresh(Work& work, const dialect::RefreshMaterializedView& refresh) {
     // The values are those that CREATE TABLE AS would store.
     TUSK_ASSIGN(const analyzer::Analyzed analyzed, warehouse::AnalyzeText(work, "CREATE TABLE refreshed AS " + view->text));
     TUSK_TRY(write(std::get<dialect::CreateTable>(analyzed.statement.body).source.value()));
-    warehouse::RecordReadVersions(work, &metadata);
+    warehouse::RecordReadVersions(work, relation.folder, &metadata);
   }
   if (continuous && work.transaction.Find(relation.folder) == nullptr) {
     // The view's job has gone on committing. Its rows are replaced as well, or a busy view could never be refreshed.
