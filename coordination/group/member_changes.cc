@@ -37,7 +37,11 @@ Task<Result<LogIndex>> MembershipManager::ChangeWithRetries(raft::ChangeMember::
 Task<Result<raft::NodeId>> MembershipManager::AddMember(MemberInfo info) {
   // The first attempt may use the connection to the process that the new member replaces.
   (void)co_await Greet(info.address);
-  const Greeting reply = co_await Greet(info.address);
+  Greeting reply = co_await Greet(info.address);
+  // A process that has just started on a busy machine may be slow to answer.
+  const TimePoint greet_until = Clock::System().Now() + kPatience;
+  while (reply.status().code() == Code::kDeadlineExceeded && Clock::System().Now() < greet_until)
+    reply = co_await Greet(info.address);
   if (!reply.ok()) {
     co_return FailedPrecondition("no " + noun() + " answers at " + info.address + "; start it first, with " +
                                  options_.words.members_setting + " = \"" + self_.address + "," + info.address + "\" (" +
