@@ -1,43 +1,28 @@
 // The local directory to which a process spills large sorts and joins. Those of killed processes are removed by the next one.
 //
-// Thread: any. A process has at most one. Its path is empty if it could not be created.
+// Invariant: a directory is locked while it is in use. A process id would prove nothing in another container with the same /tmp.
+//            The lock also keeps systemd-tmpfiles away.
+// Thread:    any.
 #pragma once
 
-#include <sys/stat.h>
-#include <unistd.h>
-
-#include <filesystem>
 #include <string>
-#include <string_view>
 
 namespace tusk::sql::warehouse {
 
 class SpillFolder {
  public:
-  SpillFolder() {
-    std::error_code error;
-    for (const auto& entry : std::filesystem::directory_iterator("/tmp", error)) {
-      const std::string name = entry.path().filename();
-      if (!name.starts_with(kPrefix)) continue;
-      const std::string process = name.substr(kPrefix.size());
-      if (process.find_first_not_of("0123456789") == process.npos && !std::filesystem::exists("/proc/" + process)) {
-        std::filesystem::remove_all(entry.path(), error);
-      }
-    }
-    path_ = "/tmp/" + std::string(kPrefix) + std::to_string(::getpid());
-    std::filesystem::remove_all(path_, error);  // a dead one may have had this number
-    if (::mkdir(path_.c_str(), 0700) != 0) path_.clear();
-  }
-  ~SpillFolder() {
-    std::error_code error;
-    if (!path_.empty()) std::filesystem::remove_all(path_, error);
-  }
+  SpillFolder() : SpillFolder("/tmp") {}
+  explicit SpillFolder(const std::string& parent);
+  ~SpillFolder();
   SpillFolder(const SpillFolder&) = delete;
+  SpillFolder& operator=(const SpillFolder&) = delete;
+
+  // This is empty if the directory could not be created.
   const std::string& path() const { return path_; }
 
  private:
-  static constexpr std::string_view kPrefix = "tusk-sql-";
   std::string path_;
+  int lock_ = -1;
 };
 
 }  // namespace tusk::sql::warehouse
