@@ -73,6 +73,8 @@ void UnifyNumerics(std::span<Value* const> values) {
   const bool is_uniform = scale >= 0 && std::ranges::all_of(known, [&](const Value* value) { return ScaleOf(*value) == scale; });
   for (Value* value : values) {
     if (!IsNumeric(*value)) continue;
+    // The engine would give the other values the scale of NULL::numeric(p,s).
+    if (value->form == Value::Form::kNull && !value->type.is_array()) value->sql = NullOf({types::oid::kNumeric}).sql;
     if (!is_uniform && known.size() > 1) *value = UnboundedNumeric(std::move(*value));
     value->scale = is_uniform ? scale : -1;
   }
