@@ -68,6 +68,9 @@ def parse(lines: list[str], number: int) -> Record:
     while at < len(lines) and (lines[at].startswith("#") or lines[at].split()[0] in ("skipif", "onlyif")):
         (record.comments if lines[at].startswith("#") else record.conditions).append(lines[at])
         at += 1
+    for condition in record.conditions:
+        if condition.split()[1:2] not in (["tusk"], ["postgresql"]):
+            raise SystemExit(f"line {number}: {condition} names no server; there are tusk and postgresql")
     if at == len(lines):
         return record
     record.kind, *record.words = lines[at].split()
