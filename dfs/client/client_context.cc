@@ -16,14 +16,18 @@ ClientContext::~ClientContext() {
   if (background_) background_->CancelAndWait();
 }
 
+void ClientContext::StartBackgroundWork() {
+  std::call_once(background_started_, [this] {
+    background_ = std::make_unique<TaskGroup>(namenode_.loop());
+    background_->Spawn(CloseIdleDescriptors());
+    background_->Spawn(KeepWritersAlive());
+  });
+}
+
 void ClientContext::Register(OpenWriter* writer) {
-  LoopThread& loop = namenode_.loop();
+  StartBackgroundWork();
   std::lock_guard lock(mutex_);
   writers_.insert(writer);
-  if (!background_) {
-    background_ = std::make_unique<TaskGroup>(loop);
-    background_->Spawn(KeepWritersAlive());
-  }
 }
 
 void ClientContext::Unregister(OpenWriter* writer) {
@@ -31,10 +35,19 @@ void ClientContext::Unregister(OpenWriter* writer) {
   writers_.erase(writer);
 }
 
+Task<void> ClientContext::CloseIdleDescriptors() {
+  while (true) {
+    const Status slept = co_await SleepFor(kTick);
+    if (!slept.ok()) co_return;
+    connections_.CloseIdle();
+    local_replicas_.CloseIdle();
+  }
+}
+
 Task<void> ClientContext::KeepWritersAlive() {
   // The lease is renewed more often than it needs to be, because the reply tells which pipelines have lost a node.
   constexpr int kRenewalsPerPeriod = 4;
-  const auto tick = std::min<std::chrono::milliseconds>(options().lease_renewal, std::chrono::seconds(5));
+  const auto tick = std::min<std::chrono::milliseconds>(options().lease_renewal, kTick);
   auto renewed = std::chrono::steady_clock::now();
   while (true) {
     const Status slept = co_await SleepFor(tick);

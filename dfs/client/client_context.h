@@ -1,7 +1,7 @@
-// What a FileSystem and its streams share: requests, data connections, and the background work for files being written (lease
-// renewal, signs of life on idle pipelines, and their repair).
+// What a FileSystem and its streams share: requests, data connections, and the background work. That closes idle connections and
+// replicas, and looks after files being written (lease renewal, signs of life on idle pipelines, and their repair).
 //
-// Thread: any. Owner: the FileSystem and every stream, by shared_ptr; the background coroutine ends in the destructor.
+// Thread: any. Owner: the FileSystem and every stream, by shared_ptr; the background coroutines end in the destructor.
 #pragma once
 
 #include <memory>
@@ -37,10 +37,15 @@ class ClientContext {
   HedgePolicy& hedging() { return hedging_; }
   const ClientOptions& options() const { return namenode_.options(); }
 
+  // Each stream calls this, or Register, before it uses a DataNode. Only the first call has an effect.
+  void StartBackgroundWork();
   void Register(OpenWriter* writer);
   void Unregister(OpenWriter* writer);  // waits for a KeepAlive that is running
 
  private:
+  static constexpr std::chrono::seconds kTick{5};
+
+  Task<void> CloseIdleDescriptors();
   Task<void> KeepWritersAlive();
   void BeginRepairs(const std::vector<PipelineRepair>& repairs);
 
@@ -50,7 +55,8 @@ class ClientContext {
   HedgePolicy hedging_;
   std::mutex mutex_;
   std::set<OpenWriter*> writers_;
-  std::unique_ptr<TaskGroup> background_;  // started with the first writer
+  std::once_flag background_started_;
+  std::unique_ptr<TaskGroup> background_;
 };
 
 }  // namespace tusk::dfs

@@ -20,11 +20,21 @@ bool Closed(const net::Socket& socket) {
 
 }  // namespace
 
+void DataConnections::DropExpired(std::deque<Idle>& idle) {
+  const auto now = std::chrono::steady_clock::now();
+  while (!idle.empty() && now - idle.front().since > kIdleFor) idle.pop_front();
+}
+
+void DataConnections::CloseIdle() {
+  std::lock_guard lock(mutex_);
+  for (auto& [peer, idle] : idle_) DropExpired(idle);
+  std::erase_if(idle_, [](const auto& entry) { return entry.second.empty(); });
+}
+
 std::optional<net::Socket> DataConnections::TakeIdle(const net::Endpoint& peer) {
   std::lock_guard lock(mutex_);
   auto& idle = idle_[peer];
-  const auto now = std::chrono::steady_clock::now();
-  while (!idle.empty() && now - idle.front().since > kIdleFor) idle.pop_front();
+  DropExpired(idle);
   while (!idle.empty()) {
     net::Socket socket = std::move(idle.back().socket);
     idle.pop_back();

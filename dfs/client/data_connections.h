@@ -30,6 +30,8 @@ class DataConnections {
   // The same over the node's Unix socket; kUnavailable: it is not on this machine.
   Result<Lease> TakeLocal(const DataNodeInfo& node, bool only_new);
   void GiveBackLocal(const DataNodeInfo& node, net::Socket socket);
+  // Closes the connections that are too old to be taken again. Otherwise a client would keep some to every node that it has used.
+  void CloseIdle();
   std::chrono::milliseconds timeout() const { return timeout_; }
 
  private:
@@ -39,6 +41,7 @@ class DataConnections {
     net::Socket socket;
     std::chrono::steady_clock::time_point since;
   };
+  static void DropExpired(std::deque<Idle>& idle);
   std::optional<net::Socket> TakeIdle(const net::Endpoint& peer);
   void Keep(const net::Endpoint& peer, net::Socket socket);
 

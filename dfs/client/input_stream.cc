@@ -95,6 +95,7 @@ Result<std::unique_ptr<InputStream>> DfsInputStream::Open(std::shared_ptr<Client
 Result<std::unique_ptr<InputStream>> DfsInputStream::Open(std::shared_ptr<ClientContext> context, LocatedFile file,
                                                           const std::string& path) {
   if (file.status.is_directory) return Status(Code::kIsADirectory, path + " is a directory; name a file below it");
+  context->StartBackgroundWork();
   TUSK_TRY(LearnFileLength(*context, path, &file));
   std::unique_ptr<DfsInputStream> stream(new DfsInputStream(std::move(context), file.status, path));
   stream->plan_.Learn(std::move(file.blocks));

@@ -139,6 +139,7 @@ std::shared_ptr<LocalReplica> LocalReplicas::Find(const DataNodeInfo& node, cons
     if (const auto found = open_.find(key); found != open_.end()) {
       if (found->second.replica->length() < range.offset + range.length) return nullptr;
       order_.splice(order_.end(), order_, found->second.place);
+      found->second.last_used = now;
       return found->second.replica;
     }
     if (const auto since = elsewhere_.find(node.id.value()); since != elsewhere_.end()) {
@@ -158,7 +159,7 @@ std::shared_ptr<LocalReplica> LocalReplicas::Find(const DataNodeInfo& node, cons
   }
   if ((*opened)->length() < range.offset + range.length) return nullptr;
   if (open_.contains(key)) return *opened;
-  open_[key] = {*opened, order_.insert(order_.end(), key)};
+  open_[key] = {*opened, order_.insert(order_.end(), key), now};
   if (open_.size() > kOpenReplicas) {
     open_.erase(order_.front());
     order_.pop_front();
@@ -172,6 +173,20 @@ void LocalReplicas::Forget(const DataNodeInfo& node, const Block& block) {
   if (found == open_.end()) return;
   order_.erase(found->second.place);
   open_.erase(found);
+}
+
+void LocalReplicas::CloseIdle() {
+  // These are closed after the lock is released, because the last close of a deleted file waits for the disk.
+  std::vector<std::shared_ptr<LocalReplica>> idle;
+  const auto now = std::chrono::steady_clock::now();
+  std::lock_guard lock(mutex_);
+  while (!order_.empty()) {
+    const auto oldest = open_.find(order_.front());
+    if (now - oldest->second.last_used <= kIdleFor) return;
+    idle.push_back(std::move(oldest->second.replica));
+    open_.erase(oldest);
+    order_.pop_front();
+  }
 }
 
 Result<std::shared_ptr<LocalReplica>> LocalReplicas::Ask(const DataNodeInfo& node, const BlockRange& range) {

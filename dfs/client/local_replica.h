@@ -59,14 +59,17 @@ class LocalReplicas {
   // The replica on `node` when that is this machine; null: read it over the network.
   std::shared_ptr<LocalReplica> Find(const DataNodeInfo& node, const BlockRange& range);
   void Forget(const DataNodeInfo& node, const Block& block);
+  // Lets go of the replicas that have not been asked for lately. A deleted replica takes disk space for as long as it is open.
+  void CloseIdle();
 
  private:
   static constexpr size_t kOpenReplicas = 128;
-  static constexpr std::chrono::seconds kAskAgainAfter{30};
+  static constexpr std::chrono::seconds kAskAgainAfter{30}, kIdleFor{10};
   using Key = std::tuple<uint64_t, uint64_t, uint64_t>;  // node, block, generation
   struct Entry {
     std::shared_ptr<LocalReplica> replica;
     std::list<Key>::iterator place;
+    std::chrono::steady_clock::time_point last_used;
   };
   Result<std::shared_ptr<LocalReplica>> Ask(const DataNodeInfo& node, const BlockRange& range);
   Result<LocalReplica::Files> Request(net::Socket& socket, const DataNodeInfo& node, const BlockRange& range);
