@@ -79,11 +79,13 @@ std::optional<TypeEvidence> TypeOfNumber(std::string_view value, DecimalMark mar
   if (!number) return std::nullopt;
   if (number->integer.size() > 1 && number->integer[0] == '0') return TypeEvidence{ValueType::kText, true};
   const bool has_exponent = digits.size() < value.size();
-  const bool may_be_code = !number->has_plain_sign || number->group_separator == " " ||
+  const bool may_be_telephone = value[0] == '+' && number->integer.size() >= kMinTelephoneDigits;
+  const bool may_be_code = may_be_telephone || !number->has_plain_sign || number->group_separator == " " ||
                            (number->group_separator == "." && std::ranges::count(value, '.') == 3) ||
-                           (value[0] == '+' && number->integer.size() >= kMinTelephoneDigits) ||
                            (has_exponent && IsDigit(value[digits.size() + 1]));
-  return TypeEvidence{TypeOfDigits(*number, has_exponent), !number->fraction.empty() || !may_be_code};
+  const bool is_certain = !number->fraction.empty() || !may_be_code;
+  const bool is_quantity = is_certain && (!number->fraction.empty() || number->negative || value[0] == '+');
+  return TypeEvidence{TypeOfDigits(*number, has_exponent), is_certain, may_be_telephone, is_quantity};
 }
 
 // Recognizes the most common numbers without allocating. Returns kNull for all other values.
@@ -109,7 +111,8 @@ ValueType Widen(ValueType a, ValueType b) {
 
 TypeEvidence TypeOfValue(std::string_view value, Spelling spelling) {
   if (value.empty()) return {};
-  if (const ValueType type = TypeOfShortNumber(value, spelling.decimal_mark); type != ValueType::kNull) return {type, true};
+  if (const ValueType type = TypeOfShortNumber(value, spelling.decimal_mark); type != ValueType::kNull)
+    return {.type = type, .is_certain = true, .is_quantity = value[0] == '-' || type == ValueType::kFloat};
   if (const ValueType type = TypeOfIsoDate(value); type != ValueType::kText) return {type, true};
   if (EqualsIgnoreCase(value, "true") || EqualsIgnoreCase(value, "false")) return {ValueType::kBoolean, true};
   const std::string_view magnitude = value.substr(value[0] == '-' ? 1 : 0);

@@ -32,9 +32,16 @@ struct TypeEvidence {
   ValueType type = ValueType::kNull;
   // Values such as (212), 555 123 and 1e5 are numbers only in the company of other numbers.
   bool is_certain = false;
+  // +4912345 is a telephone number even among plain digits, unless a value such as -3, +3 or 2.5 shows that these are quantities.
+  bool may_be_telephone = false, is_quantity = false;
 
-  void Add(TypeEvidence other) { *this = {Widen(type, other.type), is_certain || other.is_certain}; }
-  ValueType Decide() const { return is_certain ? type : ValueType::kText; }
+  void Add(TypeEvidence other) {
+    type = Widen(type, other.type);
+    is_certain |= other.is_certain;
+    may_be_telephone |= other.may_be_telephone;
+    is_quantity |= other.is_quantity;
+  }
+  ValueType Decide() const { return is_certain && (is_quantity || !may_be_telephone) ? type : ValueType::kText; }
 };
 
 // `value` is trimmed. A value that is ambiguous in `spelling` still counts as a number or date, so that reading it is an error.

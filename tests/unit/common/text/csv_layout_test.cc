@@ -115,6 +115,19 @@ TEST(ValueType, KeepsCodesAsText) {
   EXPECT_FALSE(FitsInferredType("19.99", {}, ValueType::kInteger));
 }
 
+TEST(ValueType, KeepsThePlusOfTelephoneNumbersAmongDigits) {
+  const auto type_beside_a_long_signed_number = [](const char* other) {
+    TypeEvidence column = TypeOfValue("+4912345", {});
+    column.Add(TypeOfValue(other, {}));
+    return column.Decide();
+  };
+  for (const char* number : {"5551234", "112", "+15551234567"})
+    EXPECT_EQ(type_beside_a_long_signed_number(number), ValueType::kText) << number;
+  for (const char* change : {"-5551234", "+12"})
+    EXPECT_EQ(type_beside_a_long_signed_number(change), ValueType::kInteger) << change;
+  EXPECT_EQ(type_beside_a_long_signed_number("2.5"), ValueType::kFloat);
+}
+
 TEST(CsvWriter, RefusesAValueThatNeedsMissingQuotes) {
   std::string line;
   EXPECT_TRUE(AppendCsvField("a,\n\\N", {.quote = 0, .escape = '\\'}, "\\N", false, &line));
