@@ -4,6 +4,7 @@
 #include <set>
 
 #include "common/text/ascii.h"
+#include "common/text/value_type.h"
 
 namespace tusk::text {
 namespace {
@@ -12,7 +13,7 @@ struct ColumnEvidence {
   Spelling proven{};
   // The value that proves the decimal mark has a fraction. 192.168.100.200 proves nothing about other columns.
   bool has_fraction = false;
-  bool has_words = false, has_comma = false;
+  bool has_words = false, has_comma = false, has_signed_quantity = false;
 
   void Add(std::string_view value) {
     if (!IsNumberOrDate(value)) {
@@ -20,6 +21,7 @@ struct ColumnEvidence {
       return;
     }
     has_comma = has_comma || value.find(',') != value.npos;
+    if (!has_signed_quantity && (value[0] == '-' || value[0] == '+')) has_signed_quantity = TypeOfValue(value, {}).is_quantity;
     if (proven.date_order == DateOrder::kUnknown) proven.date_order = ProvenDateOrder(value);
     if (has_fraction) return;
     const DecimalMark mark = ProvenDecimalMark(value);
@@ -68,8 +70,7 @@ std::vector<Spelling> DetectSpellings(std::string_view sample, const CsvLayout& 
   if (layout.is_workbook && stated.decimal_mark == DecimalMark::kUnknown) stated.decimal_mark = DecimalMark::kAssumedPoint;
   std::vector<Spelling> spellings(kinds.size(), stated);
   const auto is_open = [stated](std::optional<ValueKind> kind) {
-    return (stated.decimal_mark == DecimalMark::kUnknown && kind.value_or(ValueKind::kNumber) == ValueKind::kNumber) ||
-           (stated.date_order == DateOrder::kUnknown && kind.value_or(ValueKind::kDate) == ValueKind::kDate);
+    return !kind || kind == ValueKind::kNumber || (kind == ValueKind::kDate && stated.date_order == DateOrder::kUnknown);
   };
   if (std::ranges::none_of(kinds, is_open)) return spellings;
 
@@ -84,7 +85,8 @@ std::vector<Spelling> DetectSpellings(std::string_view sample, const CsvLayout& 
     if (proven.date_order != DateOrder::kUnknown) orders.insert(proven.date_order);
   }
   for (size_t i = 0; i < columns.size(); ++i) {
-    auto& [mark, order] = spellings[i];
+    auto& [mark, order, is_unsigned] = spellings[i];
+    is_unsigned = !columns[i].has_signed_quantity;
     if (mark == DecimalMark::kUnknown) mark = columns[i].proven.decimal_mark;
     if (mark == DecimalMark::kUnknown)
       mark = MarkFromOtherColumns(marks, declared_marks, layout.dialect.delimiter, columns[i].has_comma);

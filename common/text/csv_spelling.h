@@ -6,6 +6,7 @@
 // 4. For numbers, the convention: 1,234 is a fraction between semicolons, and 1.234 is one between other delimiters.
 //
 // Otherwise the spelling stays unknown, and an ambiguous value is an error when it is read.
+// A column is unsigned unless it has a value such as -3 or +3.
 //
 // Thread: pure functions.
 #pragma once

@@ -27,6 +27,8 @@ enum class DateOrder : uint8_t { kUnknown, kDayFirst, kMonthFirst };
 struct Spelling {
   DecimalMark decimal_mark = DecimalMark::kUnknown;
   DateOrder date_order = DateOrder::kUnknown;
+  // The column writes its numbers without signs, so the plus of +4912345 may be that of a telephone number.
+  bool is_unsigned = false;
   bool operator==(const Spelling&) const = default;
 };
 

@@ -126,9 +126,10 @@ TypeEvidence TypeOfValue(std::string_view value, Spelling spelling) {
 }
 
 bool FitsInferredType(std::string_view value, Spelling spelling, ValueType column) {
-  if (column == ValueType::kLongInteger || column == ValueType::kInteger)
-    return Widen(ValueType::kLongInteger, TypeOfValue(value, spelling).type) == ValueType::kLongInteger;
-  return Widen(column, TypeOfValue(value, spelling).type) == column;
+  const TypeEvidence found = TypeOfValue(value, spelling);
+  if (column != ValueType::kLongInteger && column != ValueType::kInteger) return Widen(column, found.type) == column;
+  if (found.may_be_telephone && spelling.is_unsigned) return false;
+  return Widen(ValueType::kLongInteger, found.type) == ValueType::kLongInteger;
 }
 
 }  // namespace tusk::text

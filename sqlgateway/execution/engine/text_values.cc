@@ -384,7 +384,7 @@ Status ColumnReader::ReadJson(const text::JsonText& value, const ValueOut& out) 
   if (kind_ != text::ValueKind::kNumber) return Finish(ReadText(*content, options_.spelling, out), out);
   // JSON has only one spelling of numbers.
   if (content->find(',') != content->npos) return Finish(Input(*content, out), out);
-  return Finish(ReadText(*content, {text::DecimalMark::kPoint}, out), out);
+  return Finish(ReadText(*content, {.decimal_mark = text::DecimalMark::kPoint, .is_unsigned = true}, out), out);
 }
 
 Status ColumnReader::ReadJsonParts(const text::JsonText& value, const ValueOut& out) {

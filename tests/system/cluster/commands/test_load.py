@@ -61,7 +61,7 @@ class Load(unittest.TestCase):
         self.assertIn("age bigint", self.cluster.tusk("load", self.write("name,age\na,1\nb,NA\nc,\nd,2\n", "ages.csv"), "--null", "NA"))
 
     def test_nothing_after_the_sample_is_changed_or_dropped(self):
-        for early, late in [("12345", "01234"), ("1.5", "9007199254740993"), ("2026-01-01", "2026-01-02 10:00:00"),
+        for early, late in [("12345", "01234"), ("5551234", "+4912345"), ("1.5", "9007199254740993"), ("2026-01-01", "2026-01-02 10:00:00"),
                             ("2026-01-01 09:00:00", "2026-01-02 10:00:00+05")]:
             self.assert_refused("(?s)line 5002.*does not fit.*--all-varchar", self.write("a,b\n" + f"{'x' * 1000},{early}\n" * 5000 + f"x,{late}\n"))
         rows = (json.dumps({"a": "x" * 1000, "b": {"c": 1}}) + "\n") * 5000

@@ -128,6 +128,21 @@ TEST(ValueType, KeepsThePlusOfTelephoneNumbersAmongDigits) {
   EXPECT_EQ(type_beside_a_long_signed_number("2.5"), ValueType::kFloat);
 }
 
+TEST(ValueType, RefusesALateTelephoneNumberUnlessTheSampleHasSigns) {
+  const auto fits_after = [](const std::string& values, const char* late) {
+    const std::string csv = "n\n" + values;
+    const auto layout = DetectCsvLayout(csv, {.header = true}, {});
+    const std::vector<std::optional<ValueKind>> kinds{ValueKind::kNumber};
+    return FitsInferredType(late, DetectSpellings(csv, *layout, kinds, {DecimalMark::kPoint})[0], ValueType::kInteger);
+  };
+  EXPECT_FALSE(fits_after("5551234\n112\n", "+4912345"));
+  EXPECT_FALSE(fits_after("+4954321\n", "+4912345"));
+  EXPECT_TRUE(fits_after("5551234\n-3\n", "+4912345"));
+  EXPECT_TRUE(fits_after("+3\n", "+4912345"));
+  EXPECT_TRUE(fits_after("5551234\n", "+3"));
+  EXPECT_TRUE(fits_after("5551234\n", "-4912345"));
+}
+
 TEST(CsvWriter, RefusesAValueThatNeedsMissingQuotes) {
   std::string line;
   EXPECT_TRUE(AppendCsvField("a,\n\\N", {.quote = 0, .escape = '\\'}, "\\N", false, &line));
