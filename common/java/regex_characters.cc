@@ -10,7 +10,7 @@
 namespace tusk::java {
 namespace {
 
-using std::string_view_literals::operator""sv;
+using namespace std::string_view_literals;
 
 constexpr char32_t kLastCodePoint = 0x10FFFF;
 
