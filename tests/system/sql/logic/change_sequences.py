@@ -3,9 +3,9 @@
 import random
 from collections import Counter
 
-from outcomes import NOT_SUPPORTED, require_same, reset_schema
+from outcomes import NOT_SUPPORTED, prepare, require_same, reset_schema
 from psycopg import pq
-from servers import Client
+from servers import Answer, Client
 
 TABLES, VIEWS, COLUMNS = ("t", "u", "_w"), ("v",), ("a", "b", "c", "d")
 # Each converts to all others. Strings hold digits.
@@ -14,6 +14,10 @@ STATEMENTS = 20
 KEEP_COLUMNS = ("INSERT", "UPDATE", "DELETE", "MERGE", "WITH", "TABLE", "BEGIN", "SAVEPOINT")
 LIST_COLUMNS = """SELECT relname, attname, format_type(atttypid, atttypmod), attnotnull, atthasdef FROM pg_class JOIN pg_attribute ON attrelid = oid
     WHERE relnamespace = 'changes'::regnamespace AND relkind IN ('r', 'v') AND attnum > 0 AND NOT attisdropped ORDER BY relname, attnum"""
+LIST_KEYS = """SELECT conrelid::regclass, conname, pg_get_constraintdef(oid) FROM pg_constraint
+    WHERE connamespace = 'changes'::regnamespace AND contype IN ('p', 'u') ORDER BY oid"""
+# These can give a row the key that another row loses in the same statement.
+MOVE_KEYS = ("UPDATE", "WITH")
 
 
 class ChangeGenerator:
@@ -104,6 +108,18 @@ class ChangeGenerator:
         return self.pick(*[self.change_rows(table)] * 4, *[self.change_tables(table)] * 4, control, control, f"TABLE {self.pick(table, table, 'v')}")
 
 
+def ask_and_check_keys_afterwards(postgres: Client, sql: str) -> Answer:
+    """PostgreSQL checks keys after each row, so its answer depends on the order of the rows. The SQL standard and Tusk check the statement's result."""
+    keys = postgres.ask(LIST_KEYS).rows
+    for table, name, _ in keys:
+        prepare(postgres, f"ALTER TABLE {table} DROP CONSTRAINT {name}")
+    answer = postgres.ask(sql)
+    if not answer.sqlstate:
+        for table, name, definition in keys:
+            prepare(postgres, f"ALTER TABLE {table} ADD CONSTRAINT {name} {definition}")
+    return answer
+
+
 def run_sequence(seed: int, tusk: Client, postgres: Client, log: list[str], notes: Counter[str]) -> None:
     def compare(sql: str) -> None:
         log.append(sql)
@@ -111,6 +127,8 @@ def run_sequence(seed: int, tusk: Client, postgres: Client, log: list[str], note
         if ours.sqlstate == NOT_SUPPORTED:
             notes[f"refused: {ours.message}"] += 1
             postgres.ask("SELECT 1 / 0")  # This aborts its transaction, too.
+        elif not ours.sqlstate and sql.startswith(MOVE_KEYS):
+            require_same(sql, ours, ask_and_check_keys_afterwards(postgres, sql))
         else:
             require_same(sql, ours, postgres.ask(sql))
 
