@@ -1,7 +1,7 @@
 """A local cluster of real processes for tests in Python.
 
-TUSK_TEST_BIN names the directory of the programs (default: build/release/bin), and TUSK_TEST_SUBNET the loopback addresses of the cluster.
-An entry point in shell makes this directory importable by sourcing python_path.sh; one in Python puts it on sys.path.
+TUSK_TEST_BIN names the directory of the programs (default: build/release/bin).
+tests/pytest and tests/harness/python make this directory importable.
 """
 from __future__ import annotations
 
@@ -18,16 +18,16 @@ import threading
 import urllib.request
 from collections.abc import Mapping
 from pathlib import Path
-from typing import Any, Self
+from typing import Any, ClassVar, Self
 
 from clean_environment import clean_environment
+from free_subnet import free_subnet
 from waiting import wait_until
 
 clean_environment()
 
 ROOT = Path(__file__).resolve().parents[2]
 BIN = Path(os.environ.get("TUSK_TEST_BIN", ROOT / "build/release/bin")).resolve()
-SUBNET = os.environ.get("TUSK_TEST_SUBNET", "127.0.90")
 LOG_LINES_SHOWN = 10
 # Tusk's other variables are not passed on. check_sanitizers sets this one, so that tasks in a sandbox can write their reports.
 INHERITED = ("TUSK_ISOLATION_WRITE_PATHS",)
@@ -64,14 +64,18 @@ class LocalCluster:
     of every command. If the block raises an exception, the daemons' logs are printed. With `keep` set, the files are not removed.
     """
 
-    def __init__(self, *flags: str, nodes: int = 3, masters: int = 1, subnet: str = SUBNET, binaries: Path = BIN) -> None:
+    # The clusters of this process that have not been closed.
+    unclosed: ClassVar[list[LocalCluster]] = []
+
+    def __init__(self, *flags: str, nodes: int = 3, masters: int = 1, subnet: str = "", binaries: Path = BIN) -> None:
         flags += ("--masters", str(masters)) if masters > 1 else ()
-        self.flags, self.nodes, self.subnet, self.binaries = flags, nodes, subnet, binaries.resolve()
+        self.flags, self.nodes, self.subnet, self.binaries = flags, nodes, subnet or free_subnet(), binaries.resolve()
         self.root = Path(tempfile.mkdtemp(prefix="tusk-test-"))
         self.directory, self.scratch = self.root / "cluster", self.root / "scratch"
         self.scratch.mkdir()
         self.env: dict[str, str] = {}
         self.keep = False
+        self.unclosed.append(self)
         # The daemons would outlive this process, so they are also stopped if it is interrupted or terminated.
         atexit.register(self.close)
         if threading.current_thread() is threading.main_thread():
@@ -103,6 +107,8 @@ class LocalCluster:
         if self.directory.exists():
             self.run("tusk", "cluster", "stop")
         atexit.unregister(self.close)
+        if self in self.unclosed:
+            self.unclosed.remove(self)
         if self.keep:
             print(f"the cluster's folder, with the logs, is kept: {self.root}", flush=True)
         else:
@@ -213,9 +219,14 @@ class LocalCluster:
         """The whole log of a process, by the name of its file in the cluster's `logs` directory, such as `namenode`."""
         return (self.directory / "logs" / f"{process}.log").read_text(errors="replace")
 
-    def print_logs(self) -> None:
-        """Prints the end of each daemon's log to the standard error, to explain a failure."""
-        sys.stdout.flush()
+    def log_ends(self) -> str:
+        """The end of each daemon's log, to explain a failure."""
+        ends = []
         for file in sorted((self.directory / "logs").glob("*.log")):
             lines = file.read_text(errors="replace").splitlines()[-LOG_LINES_SHOWN:]
-            print(f"the end of {file.name}:", *(line[:300] for line in lines), sep="\n  | ", file=sys.stderr, flush=True)
+            ends.append("\n  | ".join([f"the end of {file.name}:", *(line[:300] for line in lines)]))
+        return "\n".join(ends)
+
+    def print_logs(self) -> None:
+        sys.stdout.flush()
+        print(self.log_ends(), file=sys.stderr, flush=True)

@@ -4,7 +4,7 @@ import subprocess
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-PACKAGES = ("psycopg[binary]==3.3.10", "pyarrow==26.0.1", "pandas==3.1.2", "fsspec==2026.9.0", "cloudpickle==3.1.3", "setuptools==80.9.0")
+PACKAGES = ("psycopg[binary]", "pyarrow", "pandas", "fsspec", "cloudpickle", "setuptools")
 
 
 def python_with_frames() -> Path:

@@ -59,6 +59,10 @@ class Suite:
         return "-".join(re.findall(r"[a-z0-9]+", self.name.lower())) + ".log"
 
 
+def read_suites() -> list[Suite]:
+    return [Suite(**entry) for entry in tomllib.loads((ROOT / "tests/suites.toml").read_text(encoding="utf-8"))["suite"]]
+
+
 @dataclass(frozen=True)
 class Invocation:
     """One form of a suite. A timeout of 0 is no limit."""
@@ -233,7 +237,7 @@ def positive(text: str) -> int:
 def main() -> int:
     os.chdir(ROOT)
     signal.signal(signal.SIGTERM, signal.default_int_handler)  # The suites are then stopped as after an interrupt.
-    suites = [Suite(**entry) for entry in tomllib.loads(Path("tests/suites.toml").read_text(encoding="utf-8"))["suite"]]
+    suites = read_suites()
     is_ci = sys.argv[1:2] == ["ci"]
     if is_ci:
         suites = [suite for suite in suites if suite.ci]
