@@ -12,7 +12,7 @@
 #include "sqlgateway/language/dialect/references.h"
 #include "sqlgateway/language/dialect/scanner.h"
 #include "tests/fuzz/seeds.h"
-#include "tests/unit/sqlgateway/analyzer/example_catalog.h"
+#include "tests/unit/sqlgateway/language/analyzer/example_catalog.h"
 
 namespace tusk::fuzz {
 namespace {

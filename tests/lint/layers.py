@@ -1,5 +1,7 @@
 """Which directory may include the headers of which other one. lint.py applies these rules to every #include."""
 
+from collections.abc import Callable
+
 # A top-level directory may depend only on those before it.
 LAYERS = ["common", "coordination", "dfs", "mapreduce", "tablets", "sqlgateway", "ingest", "python", "workflow", "cluster", "tests"]
 
@@ -88,7 +90,7 @@ FORWARDING_HEADERS = "cluster/packaging/forwarding_headers/"
 # All that these directories may contain, apart from a CMakeLists.txt or a README.md. A name with a slash is a directory.
 TEST_LAYOUT = {
     "tests": ["unit/", "integration/", "system/", "faults/", "fuzz/", "bench/", "upgrade/", "harness/", "lint/",
-              "run", "release", "suites.toml", "tsan.supp"],
+              "pytest", "run", "release", "suites.toml", "tsan.supp"],
     "tests/system": ["cluster/", "console/", "coordination/", "dfs/", "ingest/", "install/", "mapreduce/", "sql/", "streams/",
                      "tablets/", "workflows/"],
     "tests/faults": ["chaos/", "crash/", "invariants/", "jobs/", "linearizability/", "open_files/", "raft/", "simulation/", "streams/", "sweep/"],
@@ -137,12 +139,14 @@ def placement_violation(source: str) -> str | None:
     return None
 
 
-def layout_violation(path: str) -> str | None:
+def layout_violation(path: str, has_source: Callable[[str], bool]) -> str | None:
     """Finds a file of any language that is outside the layout of tests/."""
     if not path.startswith("tests/") or "/__pycache__/" in path or "/." in path:
         return None
     if path.endswith(".test") and path.rpartition("/")[0] not in STATEMENT_DIRECTORIES:
         return f"no suite runs this file; move it to {' or '.join(STATEMENT_DIRECTORIES)}"
+    if path.startswith("tests/unit/") and path.endswith("_test.cc") and not has_source(path.removeprefix("tests/unit/").rpartition("/")[0]):
+        return "tests/unit mirrors the source; move this test to the path of the directory that it tests"
     for directory, entries in TEST_LAYOUT.items():
         name, slash, _ = path.removeprefix(f"{directory}/").partition("/")
         if path.startswith(f"{directory}/") and name + slash not in [*entries, "CMakeLists.txt", "README.md"]:

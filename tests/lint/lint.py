@@ -150,7 +150,7 @@ class Lint:
             if path.endswith(".cc"):
                 self.check_built(path)
         for path in self.files(""):
-            if finding := layout_violation(path):
+            if finding := layout_violation(path, lambda directory: os.path.isdir(os.path.join(self.root, directory))):
                 self.say(path, 1, finding)
         self.check_documents()
         return self.findings
@@ -196,6 +196,7 @@ for planted_path, planted_header, planted_finding in [
     ("tests/system/kafka/run", "", "tests/system/kafka is outside the layout"),
     ("tests/system/loose.py", "", "tests/system/loose.py is outside the layout"),
     ("tests/faults/sweep", "", "tests/faults/sweep is outside the layout"),
+    ("tests/unit/sqlgateway/gateway/a_test.cc", "", "tests/unit mirrors the source"),
     ("tests/system/sql/loose.test", "", "no suite runs this file"),
 ]:
     PLANTED[planted_path] = "// x\n#pragma once\n" + (f'#include "{planted_header}"\n' if planted_header else "")

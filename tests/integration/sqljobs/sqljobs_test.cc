@@ -3,7 +3,7 @@
 
 #include "sqlgateway/execution/jobs/batch.h"
 #include "tests/integration/mapreduce/job_cluster.h"
-#include "tests/unit/sqlgateway/jobs/query_tables.h"
+#include "tests/unit/sqlgateway/execution/jobs/query_tables.h"
 
 namespace tusk::sql::jobs {
 namespace {

@@ -22,8 +22,8 @@
 #include "tests/integration/mapreduce/job_cluster.h"
 #include "tests/system/sql/ways/plain_engine.h"
 #include "tests/system/sql/ways/translation.h"
-#include "tests/unit/sqlgateway/jobs/local_job.h"
-#include "tests/unit/sqlgateway/jobs/query_tables.h"
+#include "tests/unit/sqlgateway/execution/jobs/local_job.h"
+#include "tests/unit/sqlgateway/execution/jobs/query_tables.h"
 
 namespace tusk::sql::jobs {
 namespace {

@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "sqlgateway/storage/tables/column_mapping.h"
-#include "tests/unit/sqlgateway/tables/example_table.h"
+#include "tests/unit/sqlgateway/storage/tables/example_table.h"
 
 namespace tusk::sql::tables {
 namespace {

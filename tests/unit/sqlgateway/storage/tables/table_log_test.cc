@@ -4,7 +4,7 @@
 
 #include "sqlgateway/storage/tables/log_names.h"
 #include "tests/harness/fake_file_system.h"
-#include "tests/unit/sqlgateway/tables/example_table.h"
+#include "tests/unit/sqlgateway/storage/tables/example_table.h"
 
 namespace tusk::sql::tables {
 namespace {

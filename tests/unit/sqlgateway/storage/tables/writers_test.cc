@@ -9,7 +9,7 @@
 #include "common/base/random.h"
 #include "sqlgateway/storage/tables/table_log.h"
 #include "tests/harness/fake_file_system.h"
-#include "tests/unit/sqlgateway/tables/example_table.h"
+#include "tests/unit/sqlgateway/storage/tables/example_table.h"
 
 namespace tusk::sql::tables {
 namespace {

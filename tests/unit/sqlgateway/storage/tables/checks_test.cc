@@ -4,7 +4,7 @@
 
 #include "sqlgateway/storage/tables/protocol_rules.h"
 #include "sqlgateway/storage/tables/spark_expression.h"
-#include "tests/unit/sqlgateway/tables/example_table.h"
+#include "tests/unit/sqlgateway/storage/tables/example_table.h"
 
 namespace tusk::sql::tables {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "tests/unit/sqlgateway/gateway/start_bytes.h"
+#include "tests/unit/sqlgateway/server/gateway/start_bytes.h"
 
 namespace tusk::sql::gateway {
 namespace {

@@ -4,7 +4,7 @@
 
 #include "sqlgateway/storage/tables/path_text.h"
 #include "sqlgateway/storage/tables/schema_text.h"
-#include "tests/unit/sqlgateway/tables/example_table.h"
+#include "tests/unit/sqlgateway/storage/tables/example_table.h"
 
 namespace tusk::sql::tables {
 namespace {

@@ -7,8 +7,8 @@
 #include "common/text/sql_template.h"
 #include "sqlgateway/execution/jobs/sorted_output.h"
 #include "tests/harness/fake_file_system.h"
-#include "tests/unit/sqlgateway/jobs/local_job.h"
-#include "tests/unit/sqlgateway/jobs/query_tables.h"
+#include "tests/unit/sqlgateway/execution/jobs/local_job.h"
+#include "tests/unit/sqlgateway/execution/jobs/query_tables.h"
 
 namespace tusk::sql::jobs {
 namespace {

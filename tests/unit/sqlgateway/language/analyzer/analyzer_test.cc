@@ -8,7 +8,7 @@
 
 #include "sqlgateway/language/dialect/parse.h"
 #include "sqlgateway/language/functions/signature.h"
-#include "tests/unit/sqlgateway/analyzer/example_catalog.h"
+#include "tests/unit/sqlgateway/language/analyzer/example_catalog.h"
 
 namespace tusk::sql::analyzer {
 namespace {

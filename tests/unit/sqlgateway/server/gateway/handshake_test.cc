@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "sqlgateway/server/gateway/messages.h"
-#include "tests/unit/sqlgateway/gateway/start_bytes.h"
+#include "tests/unit/sqlgateway/server/gateway/start_bytes.h"
 
 namespace tusk::sql::gateway {
 namespace {

@@ -5,7 +5,7 @@
 #include "common/base/clock.h"
 #include "sqlgateway/storage/tables/deletion_vector_writer.h"
 #include "tests/harness/fake_file_system.h"
-#include "tests/unit/sqlgateway/tables/example_table.h"
+#include "tests/unit/sqlgateway/storage/tables/example_table.h"
 
 namespace tusk::sql::tables {
 namespace {

@@ -1,3 +1,0 @@
-add_subdirectory(command)
-add_subdirectory(operations)
-add_subdirectory(sql)
