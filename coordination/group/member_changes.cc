@@ -57,7 +57,10 @@ Task<Result<raft::NodeId>> MembershipManager::AddMember(MemberInfo info) {
   if (group_.configuration().IsMember(node)) co_return node;
   info.client_address = other.getClientAddress();
   info.number = FreeNumber(group_.configuration(), info.number);
-  TUSK_CO_TRY((co_await ChangeWithRetries(raft::ChangeMember::Kind::kAddLearner, node, ToText(info))).status());
+  const Result<LogIndex> added = co_await ChangeWithRetries(raft::ChangeMember::Kind::kAddLearner, node, ToText(info));
+  // The keeper may have added the same member between two attempts.
+  const bool was_member = added.status().code() == Code::kInvalidArgument && group_.configuration().IsMember(node);
+  if (!added.ok() && !was_member) co_return added.status();
   co_return node;
 }
 
