@@ -4,7 +4,7 @@
 //          has its replicas again, and what small reads take meanwhile.
 //   hang:  a node is stopped with SIGSTOP; what small reads take, and the longest time a writer stands still.
 //
-// usage: dfs_faults_bench [--mb N] [--nodes N] [--subnet 127.0.6]
+// usage: dfs_faults_bench [--mb N] [--nodes N] [--subnet 127.0.N]
 // Prints rows of a Markdown table. Exit code 1: something failed.
 #include <algorithm>
 #include <atomic>
@@ -231,7 +231,7 @@ int Run(int nodes, size_t megabytes, const std::string& subnet) {
 int main(int argc, char** argv) {
   int nodes = 4;
   size_t megabytes = 1024;
-  std::string subnet = "127.0.6";
+  std::string subnet;
   tusk::cli::Flags line("Measures what users feel when a DataNode dies or hangs.", "dfs_faults_bench");
   line.Add("--nodes", nodes, "Nodes of the cluster");
   line.Add("--mb", megabytes, "MiB that the dying node holds, about");

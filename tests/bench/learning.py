@@ -18,7 +18,8 @@ from pathlib import Path
 os.environ.update(OMP_NUM_THREADS="1", OPENBLAS_NUM_THREADS="1", PYSPARK_PYTHON=sys.executable)
 import numpy as np
 import pandas as pd
-from local_cluster import SUBNET, LocalCluster
+from free_subnet import free_subnet
+from local_cluster import LocalCluster
 
 FEATURES = [f"x{i}" for i in range(20)]
 X = ", ".join(FEATURES)
@@ -94,7 +95,7 @@ def measure_single(directory, works, runs):
 
 
 def measure_spark(directory, works):
-    os.environ["SPARK_LOCAL_IP"] = f"{SUBNET}.250"
+    os.environ["SPARK_LOCAL_IP"] = f"{free_subnet()}.250"
     from pyspark import ml
     from pyspark.sql import SparkSession, functions
 

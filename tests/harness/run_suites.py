@@ -72,9 +72,6 @@ class Invocation:
     timeout_seconds: int
     log: Path
 
-    def resources(self) -> set[str]:
-        return {*self.suite.locks, *re.findall(r"\b127\.\d+\.\d+", self.command)}
-
 
 @dataclass(frozen=True)
 class Outcome:
@@ -127,8 +124,8 @@ def run_logged(invocation: Invocation, processes: list[subprocess.Popen[bytes]])
 
 
 def next_to_start(waiting: list[Invocation], running: list[Invocation], slots: int) -> Invocation | None:
-    """A suite that waits for a lock or a subnet is overtaken. One that waits for slots is not, so that it gets them."""
-    first = next((one for one in waiting if not any(one.resources() & other.resources() for other in running)), None)
+    """A suite that waits for a lock is overtaken. One that waits for slots is not, so that it gets them."""
+    first = next((one for one in waiting if not any(set(one.suite.locks) & set(other.suite.locks) for other in running)), None)
     if first is None or not running:
         return first
     needed = sum(slots if one.suite.alone else one.suite.slots for one in [*running, first])

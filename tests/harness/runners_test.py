@@ -1,15 +1,15 @@
-#!/usr/bin/env python3
-"""Tests .ci/run, tests/release and tests/run in a small project whose suites are shell commands."""
+"""Tests .ci/run, tests/release, tests/run and tests/pytest in a small project whose suites are shell commands."""
 
 import os
+import re
 import shutil
 import subprocess
-import sys
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
-import selection
+from free_subnet import subnets_of_sockets
 from run_suites import ROOT, Invocation, Suite, next_to_start
 
 PROJECT = """
@@ -28,7 +28,7 @@ class SmallProject(unittest.TestCase):
     def setUp(self) -> None:
         self.root = Path(self.enterContext(tempfile.TemporaryDirectory()))
         shutil.copytree(ROOT / "tests/harness", self.root / "tests/harness")
-        for name in (".ci/run", "tests/release", "tests/run"):
+        for name in (".ci/run", "tests/release", "tests/run", "tests/pytest"):
             self.write(name, (ROOT / name).read_text())
         self.write("cluster/setup", "#!/bin/sh\n")
         self.write("cluster/build", "#!/bin/sh\nmkdir -p build\n")
@@ -72,11 +72,34 @@ class Suites(SmallProject):
         self.define(one="true")
         self.assertIn("no test matches 'two'", self.expect(1, "tests/release", "--match", "one", "--match", "two"))
 
-    def test_each_pattern_of_unittest_must_match_a_test(self) -> None:
-        self.write("tests/harness/sample.py", "import unittest\nclass Sample(unittest.TestCase):\n    def test_one(self): pass\n")
-        command = (sys.executable, "tests/harness/selection.py", "sample", "-k", "one")
-        self.expect(0, *command)
-        self.assertIn("no test matches '*two*'", self.expect(1, *command, "-k", "two"))
+
+class Pytest(SmallProject):
+    def setUp(self) -> None:
+        super().setUp()
+        self.enterContext(mock.patch.dict(os.environ, TUSK_TEST_BIN="", TUSK_TEST_SEED=""))
+        self.write("tests/suites.toml", '[[suite]]\nname = "a"\narea = "a"\nsetup = "--sql"\nci = "tests/pytest tests/a -m ci"\n'
+                                        '[[suite]]\nname = "b"\narea = "b"\nsetup = "--kafka"\nci = "tests/pytest tests/b"\n')
+
+    def test_failures_and_errors_count_in_the_closing_line(self) -> None:
+        self.write("tests/a/test_a.py", "def test_good(): pass\ndef test_bad(): assert False\ndef test_broken(no_such_fixture): pass\n")
+        self.assertRegex(self.expect(1, "tests/pytest", "tests/a"), "\n1 passed, 2 failed$")
+
+    def test_a_slice_without_tests_fails(self) -> None:
+        self.write("tests/a/test_a.py", "def test_good(): pass\n")
+        self.assertRegex(self.expect(1, ".ci/run", "a"), "\n0 passed, 1 failed$")
+
+    def test_the_packages_of_the_chosen_suite_are_installed_and_a_failed_build_ends_the_run(self) -> None:
+        self.write("tests/a/test_a.py", "def test_good(): pass\n")
+        self.write("cluster/setup", '#!/bin/sh\necho "setup $*."\n')
+        self.assertIn("setup --sql.", self.expect(0, "tests/pytest", "tests/a/test_a.py"))
+        self.write("cluster/build", "#!/bin/sh\nexit 1\n")
+        self.assertNotIn("1 passed", self.expect(1, "tests/pytest", "tests/a"))
+
+    def test_the_printed_seed_repeats_a_test_that_runs_alone(self) -> None:
+        self.write("tests/a/test_a.py", "def test_one(rng): rng.random()\ndef test_two(rng): print(f'drew {rng.random()}')\n")
+        first = self.expect(0, "tests/pytest", "tests/a", "-s")
+        os.environ["TUSK_TEST_SEED"] = re.findall(r"TUSK_TEST_SEED=(\d+)", first)[0]
+        self.assertIn(re.findall(r"drew [\d.]+", first)[0], self.expect(0, "tests/pytest", "tests/a", "-s", "-k", "two"))
 
 
 class Stages(SmallProject):
@@ -106,9 +129,9 @@ def invocation(command: str, *locks: str, alone: bool = False) -> Invocation:
 
 
 class Scheduling(unittest.TestCase):
-    def test_suites_that_wait_for_a_lock_or_a_subnet_are_overtaken(self) -> None:
-        waiting = [invocation("a", "ports"), invocation("b 127.0.7.1:80"), invocation("c 127.0.70")]
-        self.assertIs(next_to_start(waiting, [invocation("d 127.0.7", "ports")], 2), waiting[2])
+    def test_suites_that_wait_for_a_lock_are_overtaken(self) -> None:
+        waiting = [invocation("a", "ports"), invocation("b", "files")]
+        self.assertIs(next_to_start(waiting, [invocation("c", "ports")], 2), waiting[1])
 
     def test_a_suite_that_runs_alone_has_no_neighbor(self) -> None:
         alone, other = invocation("a", alone=True), invocation("b")
@@ -117,5 +140,6 @@ class Scheduling(unittest.TestCase):
         self.assertIs(next_to_start([alone], [], 8), alone)
 
 
-if __name__ == "__main__":
-    selection.main()
+def test_the_subnets_in_use_are_read_from_the_kernels_table():
+    table = "sl local_address rem_address st\n 0: 0A03027F:1F90 00000000:0000 0A\n 1: 0100007F:0016 0504637F:C000 01\n"
+    assert subnets_of_sockets(table) == {"127.2.3", "127.0.0"}

@@ -1,7 +1,7 @@
 // Rounds of work while processes are killed, paused and restarted, folders vanish, disks fill up and bits flip; after each round
 // every acknowledged file is read and compared.
 //
-// usage: chaos [--rounds N] [--seed S] [--nodes N] [--writers N] [--readers N] [--subnet 127.0.8] [--table FILE]
+// usage: chaos [--rounds N] [--seed S] [--nodes N] [--writers N] [--readers N] [--subnet 127.0.N] [--table FILE]
 //
 // Prints the seed of each round; `chaos --rounds 1 --seed S` repeats that round's plan and files. Exit code 0: nothing
 // acknowledged was lost or wrong.
@@ -47,7 +47,7 @@ struct Flags {
   int nodes = 5;
   int writers = 3;
   int readers = 1;
-  std::string subnet = "127.0.8";
+  std::string subnet;
   std::string table;
 };
 

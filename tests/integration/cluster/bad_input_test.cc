@@ -122,7 +122,6 @@ TEST(FullDisk, AnUploadSaysSoAndLeavesNoHalfFile) {
   // For dfs.datanode_dead_after from its start the NameNode tells a writer to wait for DataNodes; after that, that none has room.
   // The client's time lies well beyond, so that the answer is the second.
   auto started = ProcessCluster::Start({.nodes = 1,
-                                        .subnet = "127.0.11",
                                         .settings = {{"dfs.datanode_reserved", "1000t"},
                                                      {"dfs.heartbeat_interval", "200ms"},
                                                      {"dfs.datanode_dead_after", "2s"},

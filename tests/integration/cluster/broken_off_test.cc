@@ -14,7 +14,7 @@ namespace {
 class BrokenOff : public ::testing::Test {
  protected:
   static void SetUpTestSuite() {
-    auto started = ProcessCluster::Start({.nodes = 1, .subnet = "127.0.13", .settings = {{"dfs.lease_soft_limit", "1s"}}});
+    auto started = ProcessCluster::Start({.nodes = 1, .settings = {{"dfs.lease_soft_limit", "1s"}}});
     ASSERT_TRUE(started.ok()) << started.status();
     cluster_ = std::move(*started);
     std::ofstream(Local("big")) << std::string(20 << 20, 'b');

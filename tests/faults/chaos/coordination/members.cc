@@ -16,6 +16,7 @@
 #include "cluster/launcher/readiness.h"
 #include "common/base/try.h"
 #include "tests/harness/eventually.h"
+#include "tests/harness/loopback.h"
 #include "tests/harness/process_cluster.h"
 
 namespace tusk::chaos {
@@ -64,7 +65,7 @@ Members::~Members() {
 }
 
 std::string Members::AddressOf(int member) const {
-  return network_ ? MemberNetwork::AddressOf(member) : "127.0.18." + std::to_string(member + 1);
+  return network_ ? MemberNetwork::AddressOf(member) : testing::LoopbackHost(static_cast<size_t>(member));
 }
 
 net::Endpoint Members::client_endpoint(int member) const { return {AddressOf(member), kClientPort}; }

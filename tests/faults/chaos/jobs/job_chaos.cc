@@ -1,7 +1,7 @@
 // Jobs while their attempts, binaries and daemons are killed: the output must be the bytes of an undisturbed run, appear all at
 // once, and nothing may be left behind.
 //
-// usage: job_chaos [--kills N] [--seed S] [--nodes N] [--subnet 127.0.14] [--table FILE]
+// usage: job_chaos [--kills N] [--seed S] [--nodes N] [--subnet 127.0.N] [--table FILE]
 //
 // Prints the seed of each round; `job_chaos --kills 1 --seed S` repeats that round's plan. Exit code 0: all that is above held.
 //
@@ -65,7 +65,7 @@ struct Flags {
   uint64_t kills = 1000;
   uint64_t seed = 0;
   int nodes = 3;
-  std::string subnet = "127.0.14";
+  std::string subnet;
   std::string table;
 };
 

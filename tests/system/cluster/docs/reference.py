@@ -98,9 +98,9 @@ def declared_functions() -> tuple[str, set[str]]:
     return text, names
 
 
-def sql_functions(tusk: Path, subnet: str) -> str:
+def sql_functions(tusk: Path) -> str:
     text, declared = declared_functions()
-    with LocalCluster(nodes=1, subnet=subnet, binaries=tusk.parent) as cluster:
+    with LocalCluster(nodes=1, binaries=tusk.parent) as cluster:
         rows = sorted(line.split("\t") for line in cluster.tusk("sql", "-At", "-F", "\t", "-c", ENGINE_FUNCTIONS).splitlines())
     groups: dict[str, list[list[str]]] = {"aggregate": [], "window": [], "scalar": []}
     for name, found in itertools.groupby((row for row in rows if row[0] not in declared), lambda row: row[0]):
@@ -118,12 +118,11 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--check", action="store_true")
     parser.add_argument("--bin", type=Path, default=BIN)
-    parser.add_argument("--subnet", default="127.0.89")
     options = parser.parse_args()
     tusk = options.bin.resolve() / "tusk"
     tables = {"docs/reference/settings.md": settings(tusk), "docs/reference/commands.md": commands(tusk)}
     if tusk.with_name("tusk_sqlworker").exists():
-        tables["docs/reference/sql-functions.md"] = sql_functions(tusk, options.subnet)
+        tables["docs/reference/sql-functions.md"] = sql_functions(tusk)
     stale = 0
     for name, generated in tables.items():
         page = (ROOT / name).read_text(encoding="utf-8")
