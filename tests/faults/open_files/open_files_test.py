@@ -1,16 +1,15 @@
-"""Open files have the protection of closed ones. The head of `run` has the usage."""
+"""Open files have the protection of closed ones. TUSK_TEST_ROWS is the size of the sort in `Together`."""
 import json
 import os
 import re
 import signal
 import subprocess
-import sys
 import time
 import unittest
 from pathlib import Path
 
 import maven
-import selection
+import pytest
 from apache_hadoop import client_libraries, write_configuration
 from local_cluster import BIN, LocalCluster
 from waiting import WaitTimeout, wait_until
@@ -108,6 +107,7 @@ class Repair(OpenFiles):
         wait_until(lambda: self.cluster.run("tusk", "debug", "recoverLease", "-path", abandoned).returncode == 0, "the lease recovery")
         self.assertEqual(self.read(abandoned), "first\n")
 
+    @pytest.mark.ci
     def test_synced_bytes_outlive_all_their_first_nodes(self):
         self.open_on_first_three(6)
         # A node that hangs closes no connection, so only the NameNode notices it.
@@ -178,6 +178,7 @@ class Repair(OpenFiles):
         self.assertEqual(self.read("/open/idle/*"), "first\nsecond\n")
 
 
+@pytest.mark.ci
 class Reading(OpenFiles):
     def test_a_file_without_a_reachable_replica_is_an_error(self):
         self.start(nodes=1)
@@ -249,10 +250,3 @@ class Together(OpenFiles):
         lines = sorted(self.written["app"].splitlines())
         wait_until(lambda: self.read("/stream/rejected/part-*").count("\n") >= len(lines), "the stream has caught up", interval=0.5)
         self.assertEqual(sorted(json.loads(line)["line"] for line in self.read("/stream/rejected/part-*").splitlines()), lines)
-
-
-if __name__ == "__main__":
-    result = selection.main(exit=False, verbosity=2).result
-    failed = len(result.failures) + len(result.errors)
-    print(f"{result.testsRun - failed} passed, {failed} failed")
-    sys.exit(1 if failed or not result.testsRun else 0)

@@ -3,8 +3,10 @@ import socket
 import tarfile
 import unittest
 
-import selection
+import pytest
 from local_cluster import BIN, LocalCluster
+
+pytestmark = pytest.mark.ci
 
 HADOOP_HOME = BIN.parent / "lib/tusk/hadoop"
 NUMBERS = "".join(f"{number}\n" for number in range(1, 1001))
@@ -32,7 +34,9 @@ OLD_NAMES = {
 }
 
 
-class Streaming(unittest.TestCase):
+class Streaming:
+    """What is tested both on a plain and on a secured cluster."""
+
     flags: tuple[str, ...] = ()
 
     @classmethod
@@ -77,11 +81,11 @@ class Streaming(unittest.TestCase):
         self.assertEqual(self.fs("-stat", "%u", "sides/models/true-1-1"), "ann\n")
 
 
-class Secured(Streaming):
+class Secured(Streaming, unittest.TestCase):
     flags = ("--secure",)
 
 
-class Plain(Streaming):
+class Plain(Streaming, unittest.TestCase):
     def variables(self, output, *command):
         """Runs a job, and returns the environment of each task by the end of its id, such as m_000000."""
         script = self.script("dump.sh", """
@@ -202,7 +206,3 @@ class Plain(Streaming):
     def test_a_umask_may_shut_the_owner_out(self):
         self.hadoop("mapred", "streaming", "-D", "fs.permissions.umask-mode=700", "-input", "in", "-output", "shut", "-mapper", "cat")
         self.assertEqual(self.fs("-stat", "%a", "shut"), "77\n")
-
-
-if __name__ == "__main__":
-    selection.main(verbosity=2, defaultTest=["Plain", "Secured"])

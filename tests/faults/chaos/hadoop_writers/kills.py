@@ -62,11 +62,10 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--kills", type=int, default=200)
     parser.add_argument("--masters", type=int, default=1)
-    parser.add_argument("--subnet", default="127.0.113")
     options = parser.parse_args()
     random = seeded_random("hadoop_writers")
     class_path = maven.compiled(client_libraries(), Path(__file__).with_name("Writers.java"))
-    with LocalCluster(nodes=NODES, masters=options.masters, subnet=options.subnet) as cluster:
+    with LocalCluster(nodes=NODES, masters=options.masters) as cluster:
         configuration = write_configuration(cluster.scratch / "conf", client_settings(cluster))
         log = cluster.scratch / "writers.log"
         command = maven.java(f"{configuration}:{class_path}", "Writers", str(random.randrange(2**32)))

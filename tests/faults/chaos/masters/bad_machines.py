@@ -121,7 +121,7 @@ def main() -> int:
     parser.add_argument("--cases", default=",".join(CASES))
     parser.add_argument("--seed", type=int, default=random.randrange(1 << 32))
     parser.add_argument("--loads", default="files,jobs,sql,ingest")
-    parser.add_argument("--bin", type=Path, default=Path("build/release/bin"))
+    parser.add_argument("--bin", type=Path, required=True)
     options = parser.parse_args()
     kinds, cases = options.loads.split(","), options.cases.split(",")
     if not set(cases) <= set(CASES):

@@ -24,7 +24,7 @@ def main() -> int:
     parser.add_argument("--partitions", type=int, default=5)
     parser.add_argument("--seed", type=int, default=random.randrange(1 << 32))
     parser.add_argument("--loads", default=",".join(KINDS))
-    parser.add_argument("--bin", type=Path, default=Path("build/release/bin"))
+    parser.add_argument("--bin", type=Path, required=True)
     options = parser.parse_args()
     kinds = options.loads.split(",")
     if "files" not in kinds or not set(kinds) <= set(KINDS):

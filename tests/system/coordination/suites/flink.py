@@ -1,6 +1,6 @@
 """Flink's JobManager keeps its leadership and its jobs' checkpoints in three coordinators, whose leader is killed again and again.
 
-usage: flink.py SUBNET JARS NUMBERS.JAR FOLDER     SUBNET: such as 127.0.9; FOLDER: for what the programs write
+usage: flink.py SUBNET JARS NUMBERS.JAR FOLDER     SUBNET: such as 127.2.3; FOLDER: for what the programs write
 Environment: TUSK, the program. The job writes 0, 1, 2 ... into a file: it went on if no number is missing and the first came once.
 """
 import json

@@ -1,6 +1,6 @@
 """A plugin of pytest for kazoo's own tests: their harness starts `tusk coordinator`s where it would start ZooKeepers.
 
-Environment: TUSK, the program; TUSK_SUBNET, such as 127.0.9, for the servers' addresses.
+Environment: TUSK, the program; TUSK_SUBNET, such as 127.2.3, for the servers' addresses.
 """
 import os
 import pathlib

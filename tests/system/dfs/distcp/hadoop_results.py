@@ -1,4 +1,7 @@
-"""What Hadoop's DistCp makes of each scenario on a real HDFS. The results are kept in a file, so that most tests need no Java."""
+"""What Hadoop's DistCp makes of each scenario on a real HDFS. The results are kept in a file, so that most tests need no Java.
+
+usage: tests/harness/python tests/system/dfs/distcp/hadoop_results.py     records them again
+"""
 from __future__ import annotations
 
 import json
@@ -11,8 +14,8 @@ from typing import Any
 
 import maven
 from apache_hadoop import RealHdfs
+from distcp_scenarios import SCENARIOS, Scenario
 from local_cluster import LocalCluster
-from scenarios import SCENARIOS, Scenario
 from web_files import WebFiles
 
 FILE = Path(__file__).with_name("hadoop_results.json")
@@ -65,3 +68,7 @@ def check_scenarios(test: unittest.TestCase, cluster: LocalCluster, sides: tuple
             with test.subTest(scenario.name):
                 test.assertEqual(done.returncode == 0, expected[scenario.name]["succeeds"], done.stderr)
                 test.assertEqual(tree, expected[scenario.name]["tree"])
+
+
+if __name__ == "__main__":
+    record()

@@ -4,9 +4,9 @@ import re
 import time
 import unittest
 
+from distcp_scenarios import with_attributes
 from hadoop_results import web_files
-from local_cluster import SUBNET, LocalCluster, seeded_random
-from scenarios import with_attributes
+from local_cluster import LocalCluster, seeded_random
 from snapshot_rounds import check_rounds
 from waiting import wait_until
 from web_files import MIB, noise
@@ -17,9 +17,8 @@ class TwoClusters(unittest.TestCase):
 
     @classmethod
     def setUpClass(cls):
-        start, last = SUBNET.rsplit(".", 1)
         cls.here = cls.enterClassContext(LocalCluster("--set", "dfs.trash_interval=1h"))
-        cls.there = cls.enterClassContext(LocalCluster(subnet=f"{start}.{int(last) + 1}"))
+        cls.there = cls.enterClassContext(LocalCluster())
 
     def setUp(self):
         root = "/" + self._testMethodName

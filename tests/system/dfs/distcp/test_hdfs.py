@@ -8,9 +8,9 @@ from pathlib import Path
 import hadoop_results
 import maven
 from apache_hadoop import RealHdfs
+from distcp_scenarios import odd_names, with_attributes
 from hadoop_results import HDFS_SETTINGS, check_scenarios, web_files
 from local_cluster import ROOT, LocalCluster, seeded_random
-from scenarios import odd_names, with_attributes
 from snapshot_rounds import check_rounds
 from web_files import MIB, WebFiles, noise
 

@@ -1,10 +1,12 @@
 """Within one cluster, `tusk distcp` leaves the trees that Hadoop's DistCp leaves."""
 import unittest
 
+import pytest
 from hadoop_results import check_scenarios, web_files
 from local_cluster import LocalCluster
 
 
+@pytest.mark.ci
 class Rules(unittest.TestCase):
     maxDiff = None
 

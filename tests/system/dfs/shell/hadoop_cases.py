@@ -1,7 +1,4 @@
-#!/usr/bin/env python3
 """Runs the test cases of Hadoop's shell, as its CLITestHelper does, with Tusk's command.
-
-usage: hadoop_cases.py CASES [--subnet 127.0.11] [--filter REGEX] [--verbose]     CASES: the folder with test*.xml and the files that they copy
 
 A case holds when the output of its last command fits all its comparators. expected_differences.toml names the others, with the reason; one that is
 listed and holds is told too. Exit code 1 if anything is other than expected.
@@ -14,13 +11,17 @@ import sys
 import time
 import tomllib
 import xml.etree.ElementTree as ET
+import zipfile
 from collections import Counter
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
+from glob import glob
 from pathlib import Path
 
+import maven
 from local_cluster import LocalCluster
 
+SOURCES = "org.apache.hadoop:hadoop-hdfs:3.4.1:test-sources"
 FILES = ("testHDFSConf.xml", "testAclCLIWithPosixAclInheritance.xml", "testXAttrConf.xml", "testDeleteConf.xml")
 WORD = re.compile(r"""'([^']*)'|"([^"]*)"|(\S+)""")
 LINE_ENDS = re.compile(r"[\n\r]+")
@@ -110,12 +111,12 @@ def differences(shell: Shell, case: Case) -> list[str]:
     return found
 
 
-def run_cases(shell: Shell, arguments: argparse.Namespace) -> int:
+def run_cases(shell: Shell, cases: Path, arguments: argparse.Namespace) -> int:
     expected = tomllib.loads((Path(__file__).parent / "expected_differences.toml").read_text(encoding="utf-8"))
     begin, held, differing, wrong = time.monotonic(), 0, 0, 0
     for file in FILES:
         reasons = {name: why for why, names in expected.get(file, {}).items() for name in names}
-        for case in cases_of(shell, arguments.cases / file):
+        for case in cases_of(shell, cases / file):
             if not re.search(arguments.filter, case.name):
                 continue
             found, reason = differences(shell, case), reasons.get(case.name)
@@ -132,15 +133,20 @@ def run_cases(shell: Shell, arguments: argparse.Namespace) -> int:
     return 1 if wrong or not held + differing else 0
 
 
+def unpack_cases(directory: Path) -> None:
+    [jar] = glob(maven.libraries("hdfs-test-sources-3.4.1", SOURCES) + ".jar")
+    with zipfile.ZipFile(jar) as archive:
+        archive.extractall(directory, [name for name in archive.namelist() if re.fullmatch(r"test[^/]*\.xml|data.*", name)])
+
+
 def main() -> int:
-    parser = argparse.ArgumentParser(description="Runs the test cases of Hadoop's shell with Tusk's command.")
-    parser.add_argument("cases", type=Path)
-    parser.add_argument("--subnet", default="127.0.11")
+    parser = argparse.ArgumentParser(prog="tests/system/dfs/shell/run", description="Runs the test cases of Hadoop's shell with Tusk's command.")
     parser.add_argument("--filter", default="", help="only cases whose name matches")
     parser.add_argument("--verbose", action="store_true", help="also what was found where a case differs as expected")
     arguments = parser.parse_args()
-    with LocalCluster("--set", "dfs.replication=1", nodes=2, subnet=arguments.subnet) as cluster:
-        return run_cases(Shell(cluster, arguments.cases), arguments)
+    cases = maven.cached("hadoop-shell-cases", SOURCES, unpack_cases)
+    with LocalCluster("--set", "dfs.replication=1", nodes=2) as cluster:
+        return run_cases(Shell(cluster, cases), cases, arguments)
 
 
 if __name__ == "__main__":

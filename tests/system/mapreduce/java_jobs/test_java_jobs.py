@@ -1,4 +1,4 @@
-"""Unmodified Java jobs on Tusk's files. The head of `run` has the usage."""
+"""`hadoop jar` and Oozie's actions with unmodified Java jobs."""
 import random
 import re
 import unittest
@@ -8,7 +8,7 @@ from glob import glob
 from pathlib import Path
 
 import maven
-import selection
+import pytest
 from apache_hadoop import (
     RealHdfs,
     client_libraries,
@@ -65,6 +65,7 @@ class Secured(JavaTest):
         for words in (("-mkdir", "-p"), ("-chown", "ann"), ("-chmod", "700")):
             cls.cluster.tusk("dfs", *words, "/user/ann")
 
+    @pytest.mark.ci
     def test_generic_options_and_the_main_class_of_the_manifest(self):
         site = write_configuration(self.cluster.scratch / "site", {"fs.defaultFS": "hdfs://old", "dfs.nameservices": "old"})
         done = self.jar(JAR, "-D", "prefixes=note,unpacked/packed.txt", "-Dclasses=FirstLibrary,SecondLibrary", "-files", "side.txt#note",
@@ -85,6 +86,7 @@ class Secured(JavaTest):
         done = self.cluster.expect("tusk", "java", "-XshowSettings:properties", "-version", env=variables)
         self.assertRegex(done.stderr, r"java.library.path = /own\s+/opt/h/lib/native\n")
 
+    @pytest.mark.ci
     def test_what_is_missing_is_named(self):
         self.assertIn("java.class_path", self.jar(JAR, env={"TUSK_JAVA_CLASS_PATH": "/none/*"}, code=1).stderr)
         self.assertIn("install Java", self.jar(JAR, env={"JAVA_HOME": "/none"}, code=1).stderr)
@@ -178,7 +180,3 @@ class Yarn(JavaTest):
         cluster.expect(HADOOP, "jar", examples_jar(), "teravalidate", "/sorted", "/report")
         self.assertRegex(self.output("/report"), r"^checksum\t\w+\n$")
         wait_until(lambda: "_8041\n" in cluster.tusk("dfs", "-ls", "-R", "/tmp/logs"), "the aggregated logs", interval=1)
-
-
-if __name__ == "__main__":
-    selection.main(verbosity=2)

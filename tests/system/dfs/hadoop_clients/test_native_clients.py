@@ -1,16 +1,13 @@
 """Clients that implement HDFS's protocols without Java: hdfs-native (Rust), and hdfs-cli and rclone (Go)."""
 import hashlib
 import json
-import random
 
-from target import USER, expect
+import pytest
+from hadoop_target import USER, content, expect
+from hdfs_native import AclEntry, Client, WriteOptions
 
 BLOCK = 2**20
 SIZES = (0, 1, 511, 512, 65537, BLOCK, 3 * BLOCK + 17)
-
-
-def content(size):
-    return random.Random(size).randbytes(size)
 
 
 def expect_stored(target, path, data):
@@ -20,17 +17,7 @@ def expect_stored(target, path, data):
         expect(f"{path} in tusk dfs", hashlib.sha256((target.scratch / "stored").read_bytes()).digest(), hashlib.sha256(data).digest())
 
 
-def expect_error(error, call, *arguments):
-    try:
-        call(*arguments)
-    except error:
-        return
-    raise AssertionError(f"{call.__name__}{arguments} did not raise {error.__name__}")
-
-
-def check_hdfs_native(target):
-    from hdfs_native import AclEntry, Client, WriteOptions
-
+def test_hdfs_native(target):
     client = Client(target.url)
     for size in SIZES:
         path, data = f"/native/{size}", content(size)
@@ -47,9 +34,9 @@ def check_hdfs_native(target):
     for number in range(1100):
         client.mkdirs(f"/many/{number:04}", create_parent=True)
     expect("a listing of two pages", [status.path for status in client.list_status("/many")], [f"/many/{number:04}" for number in range(1100)])
-    expect_error(FileExistsError, client.create, "/native/0")
-    expect_error(FileNotFoundError, client.get_file_info, "/none")
-    expect_error(FileExistsError, client.rename, "/native/0", "/native/1")
+    pytest.raises(FileExistsError, client.create, "/native/0")
+    pytest.raises(FileNotFoundError, client.get_file_info, "/none")
+    pytest.raises(FileExistsError, client.rename, "/native/0", "/native/1")
     client.rename("/native/0", "/native/1", overwrite=True)
     client.set_owner("/native/1", "ann", "staff")
     client.set_permission("/native/1", 0o640)
@@ -62,12 +49,10 @@ def check_hdfs_native(target):
     expect("the ACL", [(entry.type, entry.name, entry.permissions) for entry in client.get_acl_status("/native/1").entries],
            [("user", "eve", "r--"), ("group", None, "r--")])
     expect("two deletions", (client.delete("/native", True), client.delete("/native", True)), (True, False))
-    return "files of seven sizes, appends, listings and attributes"
 
 
-def check_hdfs_native_recovery(target):
-    from hdfs_native import Client, WriteOptions
-
+@pytest.mark.cluster
+def test_hdfs_native_writes_on_when_a_datanode_is_killed(target):
     client = Client(target.url, {"dfs.client.block.write.replace-datanode-on-failure.policy": "ALWAYS"})
     data = content(20_000_077)
     # Each file is on two of the three DataNodes.
@@ -79,10 +64,9 @@ def check_hdfs_native_recovery(target):
             file.write(data[10_000_003:])
         expect_stored(target, f"/recovered/{number}", data)
         target.cluster.restart(victim)
-    return "six files are whole, although a DataNode was killed while each was written"
 
 
-def check_hdfs_cli(target):
+def test_hdfs_cli(target):
     def hdfs(*words, code=0):
         return target.run("/usr/bin/hdfs", *words, code=code, timeout=120)
 
@@ -109,10 +93,9 @@ def check_hdfs_cli(target):
     assert "Available" in hdfs("df").stdout
     hdfs("rm", "-r", "/go")
     expect("the root", hdfs("ls", "/").stdout.split().count("go"), 0)
-    return "files of seven sizes, and its other commands"
 
 
-def check_rclone(target):
+def test_rclone(target):
     remote = {"RCLONE_CONFIG": "/dev/null", "RCLONE_CONFIG_TUSK_TYPE": "hdfs", "RCLONE_CONFIG_TUSK_NAMENODE": target.url.removeprefix("hdfs://"),
               "RCLONE_CONFIG_TUSK_USERNAME": USER}
 
@@ -138,4 +121,3 @@ def check_rclone(target):
     assert json.loads(rclone("about", "--json", "tusk:"))["free"] > 0
     rclone("purge", "tusk:/moved")
     assert "moved/" not in rclone("lsf", "tusk:/").split()
-    return "copy, sync, move, check and purge"

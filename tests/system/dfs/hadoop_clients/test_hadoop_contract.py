@@ -5,22 +5,23 @@ from collections import Counter
 from glob import glob
 
 import maven
-from apache_hadoop import NEWEST, client_libraries
-from target import JAVA
+import pytest
+from apache_hadoop import NEWEST, VERSIONS, client_libraries
+from hadoop_target import JAVA, tusk, tusk_with_token
 
 HDFS_TESTS = "org.apache.hadoop.fs.contract.hdfs."
 OTHER_TESTS = [f"ContractTests${name}" for name in ("Concat", "ContentSummary", "CopyFromLocal", "FileSystemBase", "FileSystemOperations",
                                                     "FileContextOperations")]
 
 
-def test_libraries(version):
+def libraries_of_tests(version):
     return maven.libraries(f"hadoop-tests-{version}", f"org.apache.hadoop:hadoop-common:{version}:tests", f"org.apache.hadoop:hadoop-hdfs:{version}:tests",
                            "junit:junit:4.13.2", "org.assertj:assertj-core:3.12.2", "org.mockito:mockito-core:2.28.2", "commons-io:commons-io:2.14.0",
                            "commons-codec:commons-codec:1.15", "org.apache.commons:commons-lang3:3.12.0", "org.eclipse.jetty:jetty-util:9.4.53.v20231009")
 
 
 def hdfs_test_classes(version):
-    [jar] = glob(f"{test_libraries(version)}hadoop-hdfs-*.jar")
+    [jar] = glob(f"{libraries_of_tests(version)}hadoop-hdfs-*.jar")
     with zipfile.ZipFile(jar) as archive:
         names = [match[1] for name in archive.namelist() if (match := re.fullmatch(rf"{HDFS_TESTS}(Test\w+)\.class", name))]
     # This one reaches into the in-process cluster, so ContractTests has a class in its place.
@@ -29,19 +30,21 @@ def hdfs_test_classes(version):
 
 
 def run_classes(target, version, classes):
-    class_path = maven.compiled(f"{client_libraries(version)}:{test_libraries(version)}", JAVA / "ContractTests.java", JAVA / "HDFSContract.java")
+    class_path = maven.compiled(f"{client_libraries(version)}:{libraries_of_tests(version)}", JAVA / "ContractTests.java", JAVA / "HDFSContract.java")
     # HDFS's options for the tests, contract/hdfs.xml, are published only with the tests' sources.
     options = maven.libraries(f"hdfs-test-sources-{version}", f"org.apache.hadoop:hadoop-hdfs:{version}:test-sources")
     output = target.run(*target.java(f"{class_path}:{options}", "ContractTests", *classes)).stdout
     results = re.findall(r"^(passed|skipped|failed) (.*)$", output, re.MULTILINE)
     counts = Counter(result for result, _ in results)
     assert counts["passed"] > 0 and counts["failed"] == 0, f"{dict(counts)}\n" + "\n".join(f"{result} {test}" for result, test in results if result != "passed")
-    return f"Hadoop {version}, {counts['passed']} tests passed, {counts['skipped']} skipped themselves"
+    print(f"Hadoop {version}, {counts['passed']} tests passed, {counts['skipped']} skipped themselves")
 
 
-def check(target, version):
-    return run_classes(target, version, hdfs_test_classes(version) + OTHER_TESTS)
+@pytest.mark.parametrize(("target", "version"), [*((tusk, version) for version in VERSIONS), (tusk_with_token, NEWEST)], indirect=["target"])
+def test_whole_contract(target, version):
+    run_classes(target, version, hdfs_test_classes(version) + OTHER_TESTS)
 
 
-def check_short(target):
-    return run_classes(target, NEWEST, [f"{HDFS_TESTS}TestHDFSContract{name}" for name in ("Append", "Create", "Delete", "LeaseRecovery", "Rename", "Seek")])
+@pytest.mark.ci
+def test_short_contract(target):
+    run_classes(target, NEWEST, [f"{HDFS_TESTS}TestHDFSContract{name}" for name in ("Append", "Create", "Delete", "LeaseRecovery", "Rename", "Seek")])

@@ -1,12 +1,14 @@
 """Java's client makes the same random calls to Tusk's NameNode and to a real one, which must answer alike."""
 import maven
+import pytest
 from apache_hadoop import RealHdfs, client_libraries
-from local_cluster import seeded_random
-from target import JAVA
+from hadoop_target import JAVA
+
+ROUNDS = 200
 
 
-def check(target, rounds=200):
+@pytest.mark.cluster
+def test_random_calls_are_answered_as_by_hdfs(target, rng):
     classes = maven.compiled(client_libraries(), JAVA / "SameAsHdfs.java")
-    seed = seeded_random("random-calls").randrange(2**32)
     with RealHdfs({"dfs.replication": 1}, nodes=0) as hdfs:
-        return target.run(*target.java(classes, "SameAsHdfs", hdfs.url, target.url, seed, rounds)).stdout.splitlines()[-1]
+        target.run(*target.java(classes, "SameAsHdfs", hdfs.url, target.url, rng.randrange(2**32), ROUNDS))

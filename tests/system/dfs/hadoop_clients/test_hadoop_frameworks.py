@@ -7,14 +7,14 @@ import apache_hbase
 import maven
 from apache_hadoop import client_libraries, free_address, write_site
 from apache_spark import delta_libraries, spark_tools
-from shell import JavaShell
-from target import JAVA, expect
+from hadoop_target import JAVA, JavaShell, also_with_token, expect
 from waiting import wait_until
 
 HALTED = 42
 
 
-def check_spark(target):
+@also_with_token
+def test_spark_with_parquet_delta_a_stream_and_the_warehouse(target):
     tools, delta = spark_tools(), delta_libraries()
     table = []
     if cluster := target.cluster:
@@ -25,10 +25,10 @@ def check_spark(target):
         expect("Tusk's table after Spark's changes", cluster.csv_rows("SELECT writer, count(*), sum(id) FROM orders GROUP BY 1 ORDER BY 1"),
                [f"spark,500,{sum(range(1001, 1501))}", f"tusk,900,{sum(range(101, 1001))}"])
         expect("Spark's Delta table in Tusk", cluster.csv_rows("SELECT count(*), sum(id) FROM 'dfs:///spark/delta'"), [f"9000,{sum(range(1000, 10000))}"])
-    return "Parquet, Delta and a streaming query" + (", and a table of Tusk's warehouse" if table else "")
 
 
-def check_flink(target):
+@also_with_token
+def test_flink_writes_exactly_once_across_a_crash(target):
     count = 200_000
     flink = maven.libraries("flink", *(f"org.apache.flink:flink-{name}:2.3.0" for name in ("clients", "streaming-java", "connector-datagen", "connector-files", "hadoop-fs")))
     class_path = maven.compiled(f"{client_libraries()}:{flink}", JAVA / "FlinkJob.java")
@@ -38,7 +38,6 @@ def check_flink(target):
     with JavaShell(target) as shell:
         lines = shell.output("-cat /flink/output/*/part-*").split()
     expect("the output", sorted(tuple(map(int, line.split(b","))) for line in lines), [(n, n * (n + 1) // 2) for n in range(1, count + 1)])
-    return f"{count} records exactly once, across a crash and a restore"
 
 
 @contextmanager
@@ -60,7 +59,8 @@ def hbase_server(target, class_path):
         server.wait()
 
 
-def check_hbase(target):
+@also_with_token
+def test_hbase_rows_survive_kills_with_both_writers_of_the_log(target):
     hbase = apache_hbase.libraries()
     configuration = target.configuration(log_level="INFO")
     class_path = f"{configuration}:{maven.compiled(hbase, JAVA / 'HBaseRows.java')}"
@@ -77,4 +77,3 @@ def check_hbase(target):
         with hbase_server(target, class_path):
             target.run(*maven.java(class_path, "HBaseRows", rows, added), timeout=300)
         rows += added
-    return f"{rows} rows survive two kills, with both writers of the log"

@@ -1,49 +1,10 @@
 """Java's `hadoop fs` runs the same commands against the target and a real HDFS. Exit codes and output must be equal."""
-import base64
 import gzip
-import os
 import random
 import re
-import shlex
-import subprocess
 from pathlib import Path
-from typing import NamedTuple
 
-import maven
-from apache_hadoop import client_libraries
-from target import JAVA, real_hdfs
-
-
-class Result(NamedTuple):
-    code: int
-    output: bytes
-    error: bytes
-
-
-class JavaShell:
-    """`with JavaShell(target) as shell:` keeps one client for all its commands."""
-
-    def __init__(self, target):
-        command = target.java(maven.compiled(client_libraries(), JAVA / "Shell.java"), "Shell")
-        self.process = subprocess.Popen(command, cwd=target.scratch, env=os.environ | {"LC_ALL": "C.UTF-8"}, stdin=subprocess.PIPE,
-                                        stdout=subprocess.PIPE, encoding="utf-8")
-
-    def __enter__(self):
-        return self
-
-    def __exit__(self, *_):
-        self.process.kill()
-        self.process.wait()
-
-    def run(self, command):
-        print(*shlex.split(command), sep="\t", file=self.process.stdin, flush=True)
-        code, output, error = self.process.stdout.readline().split(" ")
-        return Result(int(code), base64.b64decode(output), base64.b64decode(error))
-
-    def output(self, command):
-        result = self.run(command)
-        assert result.code == 0, f"hadoop fs {command} ended with code {result.code}: {result.error.decode()}"
-        return result.output
+from hadoop_target import JavaShell, Result, real_hdfs
 
 
 def transcript(target, commands):
@@ -61,7 +22,7 @@ def transcript(target, commands):
         return [Result(code, normalized(output), normalized(error)) for code, output, error in map(shell.run, commands)]
 
 
-def check(target):
+def test_commands_have_the_exit_code_and_output_of_hdfs(target):
     commands = [line for line in (Path(__file__).parent / "shell_commands.txt").read_text().splitlines() if line and not line.startswith("#")]
     with real_hdfs() as hdfs:
         expected = transcript(hdfs, commands)
@@ -73,4 +34,4 @@ def check(target):
         else:
             reworded += ours.error != theirs.error
     assert not differences, "\n".join(differences)
-    return f"{len(commands)} commands have HDFS's exit code and output; {reworded} word their error differently"
+    print(f"{len(commands)} commands have HDFS's exit code and output; {reworded} word their error differently")

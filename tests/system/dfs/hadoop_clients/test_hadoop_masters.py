@@ -2,10 +2,10 @@
 import subprocess
 
 import maven
+import pytest
 from apache_hadoop import client_libraries, server_libraries
-from native_clients import content
-from shell import JavaShell
-from target import JAVA, expect
+from hadoop_target import JAVA, JavaShell, content, expect
+from hdfs_native import Client
 
 
 def use_name_service(target):
@@ -16,9 +16,8 @@ def use_name_service(target):
                        **{f"dfs.namenode.rpc-address.prod.{name}": address for name, address in addresses.items()}}
 
 
-def check_failover(target):
-    from hdfs_native import Client
-
+@pytest.mark.cluster("--masters", "3")
+def test_java_hdfs_native_and_hdfs_cli_follow_failovers(target):
     cluster = target.cluster
     use_name_service(target)
     piece = content(100_000)
@@ -37,10 +36,10 @@ def check_failover(target):
             target.run("/usr/bin/hdfs", "mv", f"/native{failover}", f"/go{failover}")
             assert shell.output(f"-cat /go{failover}") == piece * (failover + 2), f"the content after failover {failover + 1}"
         expect("the files", shell.output("-ls -C /go* /log").split(), [b"/go0", b"/go1", b"/go2", b"/log"])
-    return "Java, hdfs-native and hdfs-cli follow three failovers"
 
 
-def check_exactly_once(target, kills=20):
+@pytest.mark.cluster("--masters", "3")
+def test_calls_run_exactly_once_across_failovers(target):
     cluster = target.cluster
     use_name_service(target)
     target.settings |= {"dfs.client.failover.sleep.max.millis": 500, "dfs.client.failover.max.attempts": 100}
@@ -50,33 +49,29 @@ def check_exactly_once(target, kills=20):
     with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=0) as client:
         def await_progress():
             client.stdin.write(b"\n")
-            line = client.stdout.readline()
-            assert line, "a call was lost or executed twice"
-            return int(line)
+            assert client.stdout.readline().strip().isdigit(), "a call was lost or executed twice"
 
-        rounds = await_progress()
-        for _ in range(kills):
+        await_progress()
+        for _ in range(20):
             leader = cluster.leader("namenode")
             cluster.kill(leader)
-            rounds = await_progress()
+            await_progress()
             cluster.restart(leader)
     assert client.returncode == 0, "files are left over, or a call failed"
-    return f"{rounds} files were created, renamed and deleted exactly once across {kills} kills of the active NameNode"
 
 
-def check_image_window(target):
+@pytest.mark.cluster
+def test_saving_before_shutdown_skips_only_a_recent_image(target):
     def saves(*words):
         return "successful" in target.run(*target.java(server_libraries(), "org.apache.hadoop.hdfs.tools.DFSAdmin", *words)).stdout
 
     expect("whether -saveNamespace saves", saves("-saveNamespace"), True)
     expect("whether it saves after a recent image", saves("-saveNamespace", "-beforeShutdown"), False)
     expect("whether it saves after an old one", saves("-Ddfs.namenode.checkpoint.period=0", "-saveNamespace", "-beforeShutdown"), True)
-    return "-saveNamespace -beforeShutdown skips only a recent image"
 
 
-def check_refusal(target):
-    from hdfs_native import Client
-
+@pytest.mark.cluster("--secure")
+def test_a_secured_cluster_refuses_the_superusers_name_alone(target):
     with JavaShell(target) as shell:
         java = shell.run("-mkdir /intruder")
     expect("the exit code of hadoop fs", java.code, 1)
@@ -89,4 +84,3 @@ def check_refusal(target):
         assert "secured" in message, message
     assert "AccessControlException" in go.stderr or "permission denied" in go.stderr, go.stderr
     target.cluster.refused("dfs", "-test", "-e", "/intruder")
-    return "the superuser's name alone is refused with a reason"

@@ -1,15 +1,20 @@
 """The file system under test, which is Tusk or a real HDFS, and the ways to run clients against it."""
+import base64
 import getpass
 import os
+import random
+import shlex
 import subprocess
 import tempfile
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
+from typing import NamedTuple
 from unittest import mock
 
 import maven
-from apache_hadoop import RealHdfs, write_configuration
+import pytest
+from apache_hadoop import RealHdfs, client_libraries, write_configuration
 from local_cluster import LocalCluster
 
 JAVA = Path(__file__).resolve().parent / "java"
@@ -39,21 +44,57 @@ class Target:
         return done
 
 
+class Result(NamedTuple):
+    code: int
+    output: bytes
+    error: bytes
+
+
+class JavaShell:
+    """`with JavaShell(target) as shell:` keeps one client for all its commands."""
+
+    def __init__(self, target):
+        command = target.java(maven.compiled(client_libraries(), JAVA / "Shell.java"), "Shell")
+        self.process = subprocess.Popen(command, cwd=target.scratch, env=os.environ | {"LC_ALL": "C.UTF-8"}, stdin=subprocess.PIPE,
+                                        stdout=subprocess.PIPE, encoding="utf-8")
+
+    def __enter__(self):
+        return self
+
+    def __exit__(self, *_):
+        self.process.kill()
+        self.process.wait()
+
+    def run(self, command):
+        print(*shlex.split(command), sep="\t", file=self.process.stdin, flush=True)
+        code, output, error = self.process.stdout.readline().split(" ")
+        return Result(int(code), base64.b64decode(output), base64.b64decode(error))
+
+    def output(self, command):
+        result = self.run(command)
+        assert result.code == 0, f"hadoop fs {command} ended with code {result.code}: {result.error.decode()}"
+        return result.output
+
+
+def content(size):
+    return random.Random(size).randbytes(size)
+
+
 def expect(what, found, expected):
     assert found == expected, f"{what}: found {str(found)[:2000]}, expected {str(expected)[:2000]}"
 
 
 @contextmanager
-def tusk(subnet, *flags):
-    with LocalCluster(*flags, subnet=subnet) as cluster:
+def tusk(*flags):
+    with LocalCluster(*flags) as cluster:
         yield Target(f"hdfs://{cluster.setting('dfs.namenode_address').split(',')[0]}", cluster.scratch, cluster)
         if cluster.run("tusk", "fsck", "/").returncode != 0:
             raise AssertionError(f"the clients have left a damaged file system:\n{cluster.run('tusk', 'fsck', '/').stdout}")
 
 
 @contextmanager
-def tusk_with_token(subnet, *flags):
-    with tusk(subnet, "--secure", "--set", "login.hadoop_protection=privacy", *flags) as target:
+def tusk_with_token(*flags):
+    with tusk("--secure", "--set", "login.hadoop_protection=privacy", *flags) as target:
         target.cluster.tusk("security", "token", USER, "--hadoop", "login")
         target.cluster.tusk("security", "token", "ann", "--hadoop", "ann")
         target.settings = {"hadoop.rpc.protection": "privacy", "dfs.encrypt.data.transfer.cipher.suites": "AES/CTR/NoPadding",
@@ -67,3 +108,7 @@ def real_hdfs():
     # Hadoop's own tests also lift the limit on small blocks.
     with RealHdfs({"dfs.namenode.fs-limits.min-block-size": 0}) as hdfs, tempfile.TemporaryDirectory(prefix="tusk-test-") as scratch:
         yield Target(hdfs.url, Path(scratch))
+
+
+# Runs a test a second time, on a secured cluster with a delegation token.
+also_with_token = pytest.mark.parametrize("target", [tusk, tusk_with_token], indirect=True)
