@@ -1,6 +1,7 @@
 """The catalog and uploads."""
 import gzip
 
+import pytest
 from many_tables import WAREHOUSE
 from sql_client import Client, refusal, running_console
 from waiting import wait_until
@@ -13,8 +14,8 @@ def uploaded_files(cluster):
     return [line for line in cluster.run("tusk", "dfs", "-ls", "-R", WAREHOUSE).stdout.splitlines() if "/upload-" in line]
 
 
-def check_catalog(cluster):
-    ann = Client(cluster, "ann")
+@pytest.mark.ci
+def test_catalog(cluster, ann):
     cluster.sql("ann", '''CREATE SCHEMA shop; CREATE TABLE shop."Odd"" 'name" (id bigint NOT NULL, price numeric(10,2) DEFAULT 1.5)''',
                 '''COMMENT ON TABLE shop."Odd"" 'name" IS '<i>things'; COMMENT ON COLUMN shop."Odd"" 'name".id IS 'key' ''',
                 '''INSERT INTO shop."Odd"" 'name" SELECT i, NULL FROM generate_series(1, 150) AS t (i)''',
@@ -47,8 +48,8 @@ def check_catalog(cluster):
     refusal(400, "valid", ann.get, "/catalog/sample", schema="shop", name=b"b100\xff")
 
 
-def check_an_upload_becomes_a_table(cluster):
-    ann = Client(cluster, "ann")
+@pytest.mark.ci
+def test_an_upload_becomes_a_table(cluster, ann):
     upload = ann.upload("../Ums*tze [1].CSV", ("Verkauf 2026\r\n\r\n" + SALES).encode("cp1252"))
     preview = ann.post(f"/uploads/{upload}/preview")
     assert preview["form"] == {"format": "csv", "encoding": "windows-1252", "delimiter": ";", "quote": '"', "header": True, "skip": 2}, preview
@@ -69,8 +70,7 @@ def check_an_upload_becomes_a_table(cluster):
     assert not uploaded_files(cluster)
 
 
-def check_an_upload_can_be_corrected(cluster):
-    ann = Client(cluster, "ann")
+def test_an_upload_can_be_corrected(cluster, ann):
     upload = ann.upload("days.csv.gz", gzip.compress(b"id,day\n1,01/02/2026\n"))
     message = refusal(400, "dates = dmy", ann.post, f"/uploads/{upload}/preview")["message"]
     assert message.startswith("days.csv.gz"), message
@@ -109,8 +109,7 @@ def check_an_upload_can_be_corrected(cluster):
     assert not uploaded_files(cluster)
 
 
-def check_no_upload_is_left_behind(cluster):
-    """This check starts a console of its own."""
+def test_no_upload_is_left_behind(cluster):
     ann = Client(cluster, "ann")
     with running_console(cluster, max_upload="1m") as console:
         refusal(413, "console.max_upload", ann.send, "POST", "/uploads", headers={"Content-Length": str(1 << 40)}, name="huge.csv")

@@ -2,7 +2,8 @@
 import json
 import re
 
-from sql_client import Client, refusal
+import pytest
+from sql_client import refusal
 
 JOIN = """SELECT c.country, sum(o.amount) FROM orders o JOIN customers c ON c.id = o.customer GROUP BY c.country"""
 
@@ -18,8 +19,8 @@ def session_with_tables(client):
     return session
 
 
-def check_profiles_count_rows(cluster):
-    ann = Client(cluster, "ann")
+@pytest.mark.ci
+def test_profiles_count_rows(cluster, ann):
     session = session_with_tables(ann)
     run = ann.done(session, JOIN, max_rows=1)
     profile = ann.profile(run)
@@ -49,8 +50,8 @@ def check_profiles_count_rows(cluster):
     assert cluster.psql("ann", JOIN).stderr == ""
 
 
-def check_plans_and_profiles_name_tables_and_columns(cluster):
-    ann = Client(cluster, "ann")
+@pytest.mark.ci
+def test_plans_and_profiles_name_tables_and_columns(cluster, ann):
     session = session_with_tables(ann)
     for statement, in_plan, in_profile in [
         (JOIN, ["Group Key: country", "Seq Scan on orders", "Seq Scan on customers"], "sum(amount)"),
@@ -71,8 +72,8 @@ def check_plans_and_profiles_name_tables_and_columns(cluster):
         assert sorted(rows) == sorted(cluster.sql("ann", statement).splitlines()), statement
 
 
-def check_profiles_mark_the_failure(cluster):
-    ann = Client(cluster, "ann")
+@pytest.mark.ci
+def test_profiles_mark_the_failure(ann):
     session = session_with_tables(ann)
     # The error is in the last row group, in the build side of the join, and after the aggregation.
     for statement, failed, spared in [
@@ -85,8 +86,7 @@ def check_profiles_mark_the_failure(cluster):
         assert query["error"] == "division by zero" and failed in marked and spared not in marked, (statement, query)
 
 
-def check_profiles_of_jobs(cluster):
-    ann = Client(cluster, "ann")
+def test_profiles_of_jobs(cluster, ann):
     session = session_with_tables(ann)
     profile = ann.profile(ann.done(session, f"SET tusk.mode = batch; {JOIN}"))
     (query,) = profile["queries"]

@@ -2,6 +2,7 @@
 import http.client
 import json
 
+import pytest
 from sql_client import Client, refusal, running_console
 from waiting import wait_until
 
@@ -15,8 +16,8 @@ def statements_of(cluster, user):
     return cluster.sql(user, "SELECT query FROM pg_stat_activity WHERE state = 'active' AND pid <> pg_backend_pid()")
 
 
-def check_values_are_those_of_psql(cluster):
-    ann = Client(cluster, "ann")
+@pytest.mark.ci
+def test_values_are_those_of_psql(cluster, ann):
     result = ann.done(ann.open(), VALUES)["statements"][0]
     printed = cluster.sql("ann", r"\pset null NULL", r"\pset fieldsep ~", VALUES).split("~")
     assert result["rows"] == [[None if value == "NULL" else value for value in printed]], (result["rows"], printed)
@@ -26,8 +27,8 @@ def check_values_are_those_of_psql(cluster):
     assert [column["is_number"] for column in result["columns"]] == [True] * 3 + [False] * 9
 
 
-def check_scripts_stop_at_their_first_error(cluster):
-    ann = Client(cluster, "ann")
+@pytest.mark.ci
+def test_scripts_stop_at_their_first_error(cluster, ann):
     session = ann.open()
     script = "DROP TABLE IF EXISTS missing; SELECT '😀;' AS a, $$;$$; -- ;\n SELECT 'é😀', nme FROM (SELECT 1 AS name) AS t; CREATE TABLE never (a int)"
     run = ann.run(session, script)
@@ -52,8 +53,8 @@ def check_scripts_stop_at_their_first_error(cluster):
     refusal(400, "not valid JSON", ann.send, "POST", f"/sessions/{session}/run", "[" * 100000)
 
 
-def check_sessions_keep_settings_and_transactions(cluster):
-    ann = Client(cluster, "ann")
+@pytest.mark.ci
+def test_sessions_keep_settings_and_transactions(cluster, ann):
     first, second = ann.open(), ann.open()
     assert ann.done(first, "CREATE TABLE kept (a int); SET TimeZone = 'Asia/Tokyo'; BEGIN; INSERT INTO kept VALUES (1)")["transaction"] == "open"
     question = "SELECT count(*), current_setting('TimeZone') FROM kept"
@@ -69,7 +70,8 @@ def check_sessions_keep_settings_and_transactions(cluster):
     assert cluster.sql("ann", "SELECT a FROM kept") == "1"
 
 
-def check_users_are_apart(cluster):
+@pytest.mark.ci
+def test_users_are_apart(cluster, console):
     ann, bob = Client(cluster, "ann"), Client(cluster, "bob")
     session = ann.open()
     run = ann.done(session, "CREATE TABLE private AS SELECT 'mine' AS a; REVOKE ALL ON private FROM PUBLIC; SELECT current_user, a FROM private")
@@ -90,8 +92,8 @@ def check_users_are_apart(cluster):
     ann.post(f"/uploads/{upload}/close")
 
 
-def check_downloads_are_whole_and_run_nothing(cluster):
-    ann = Client(cluster, "ann")
+@pytest.mark.ci
+def test_downloads_are_whole_and_run_nothing(cluster, ann):
     session = ann.open()
     query = """SELECT i, -i AS negative, (ARRAY['=1+1', '@a', '-2', '', NULL, E'a,"b"\\n'])[i % 6 + 1] AS "=name"
                FROM generate_series(1, 30000) AS t (i) ORDER BY i"""
@@ -111,8 +113,7 @@ def check_downloads_are_whole_and_run_nothing(cluster):
     assert len(wide["rows"]) == 8 and "of 12 rows, because" in wide["omitted"], wide["omitted"]
 
 
-def check_cancel_and_close_end_a_statement(cluster):
-    ann = Client(cluster, "ann")
+def test_cancel_and_close_end_a_statement(cluster, ann):
     session = ann.open()
     for waits in False, True:
         run = ann.start(session, f"{ENDLESS}; CREATE TABLE after_cancel (a int)")
@@ -134,8 +135,7 @@ def check_cancel_and_close_end_a_statement(cluster):
     assert cluster.sql("ann", "SELECT to_regclass('after_cancel')") == ""
 
 
-def check_progress(cluster):
-    ann = Client(cluster, "ann")
+def test_progress(ann):
     session = ann.open()
     ann.done(session, "CREATE TABLE long AS SELECT i FROM generate_series(1, 2000000) AS t (i)")
     run = ann.start(session, "SELECT max(md5(repeat(i::text, 1000))) FROM long")
@@ -145,7 +145,7 @@ def check_progress(cluster):
     ann.wait(run)
 
 
-def check_history_is_bounded_and_hides_passwords(cluster):
+def test_history_is_bounded_and_hides_passwords(cluster, console):
     eve = Client(cluster, "eve")
     session = eve.open()
     runs = [eve.run(session, script) for script in [
@@ -164,7 +164,8 @@ def check_history_is_bounded_and_hides_passwords(cluster):
     assert eve.get("/history") == {"history": []}
 
 
-def check_the_number_of_sessions_is_bounded(cluster):
+@pytest.mark.ci
+def test_the_number_of_sessions_is_bounded(cluster, console):
     joe = Client(cluster, "joe")
     sessions = [joe.open() for _ in range(17)]
     refusal(404, "made room", joe.start, sessions.pop(0), "SELECT 1")
@@ -174,8 +175,7 @@ def check_the_number_of_sessions_is_bounded(cluster):
     assert Client(cluster, "bob").open()
 
 
-def check_a_lost_connection_ends_the_session(cluster):
-    ann = Client(cluster, "ann")
+def test_a_lost_connection_ends_the_session(cluster, ann):
     idle, busy = ann.open(), ann.open()
     processes = [ann.rows(session, "BEGIN; SELECT pg_backend_pid()")[0][0] for session in (idle, busy)]
     run = ann.start(busy, ENDLESS)
@@ -187,8 +187,7 @@ def check_a_lost_connection_ends_the_session(cluster):
         refusal(404, "connection to the SQL gateway was lost", ann.start, session, "COMMIT")
 
 
-def check_limits_and_a_killed_console(cluster):
-    """This check starts consoles of its own."""
+def test_limits_and_a_killed_console(cluster):
     ann = Client(cluster, "ann")
     with running_console(cluster, max_download="100k", idle_timeout="3s"):
         session = ann.open()
@@ -204,8 +203,5 @@ def check_limits_and_a_killed_console(cluster):
         download = ann.send("GET", f"/runs/{run['run']}/csv")
         console.kill()
         console.wait()
-        try:
+        with pytest.raises((http.client.IncompleteRead, OSError)):
             download.read()
-        except (http.client.IncompleteRead, OSError):
-            return
-        raise AssertionError("a broken download looked complete")

@@ -1,6 +1,7 @@
 """What the console keeps in its users' home directories, and the cursor and the dialect of a run."""
 import json
 
+import pytest
 from sql_client import Client, refusal, running_console
 
 
@@ -14,7 +15,7 @@ def save(client, path, **fields):
     client.post(f"{path}/save", **{"name": "mine", "sql": "SELECT 1", "dialect": "hive", "revision": "r1", "replaces": []} | fields)
 
 
-def check_tabs_queries_and_history_outlive_a_killed_console(cluster):
+def test_tabs_queries_and_history_outlive_a_killed_console(cluster):
     kim, lee = client_with_home(cluster, "kim"), client_with_home(cluster, "lee")
     long = "SELECT '" + "x" * 900_000 + "'"
     with running_console(cluster) as console:
@@ -39,7 +40,7 @@ def check_tabs_queries_and_history_outlive_a_killed_console(cluster):
         assert kim.get("/history") == {"history": []}
 
 
-def check_the_stored_history_is_bounded(cluster):
+def test_the_stored_history_is_bounded(cluster, console):
     pat = client_with_home(cluster, "pat")
     session = pat.open()
     for number in range(103):
@@ -48,7 +49,8 @@ def check_the_stored_history_is_bounded(cluster):
     assert stored.count('"run"') == 100 and 'n2"' not in stored and 'n3"' in stored
 
 
-def check_a_change_replaces_only_what_its_sender_has_seen(cluster):
+@pytest.mark.ci
+def test_a_change_replaces_only_what_its_sender_has_seen(cluster, console):
     sam = client_with_home(cluster, "sam")
     save(sam, "/queries/q")
     save(sam, "/queries/q", revision="r3", replaces=["r1", "r2"])
@@ -67,15 +69,16 @@ def check_a_change_replaces_only_what_its_sender_has_seen(cluster):
     refusal(503, f"{damaged} is not as the console wrote it", sam.get, "/queries")
 
 
-def check_a_user_without_a_home_directory_is_told_so(cluster):
+@pytest.mark.ci
+def test_a_user_without_a_home_directory_is_told_so(cluster, console):
     guest = Client(cluster, "guest")
     refusal(503, "home directory", save, guest, "/tabs/a")
     assert guest.rows(guest.open(), "SELECT 1") == [["1"]]
     assert "home directory" in guest.get("/history")["history"][0]["store_failure"]
 
 
-def check_cursor_and_dialect(cluster):
-    ann = Client(cluster, "ann")
+@pytest.mark.ci
+def test_cursor_and_dialect(ann):
     session = ann.open()
     (statement,) = ann.done(session, r'''SELECT missing; SELECT "a\";", 7 / 2''', cursor=20, dialect="hive")["statements"]
     assert (statement["offset"], statement["rows"]) == (16, [['a";', "3.5"]]), statement
