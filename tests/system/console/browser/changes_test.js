@@ -4,6 +4,7 @@ const assert = require('node:assert/strict');
 const crypto = require('node:crypto');
 const fs = require('node:fs');
 const { answered, assertAccessible, base, dfs, eventually, me, names, test, tusk } = require('./harness.js');
+const { kLicence, ownFolder } = require('./files.js');
 
 const choose = (page, ...files) => page.getByLabel('Files to upload').setInputFiles(files);
 const bytesFile = (name, buffer) => ({ name, mimeType: 'application/octet-stream', buffer });
@@ -15,7 +16,7 @@ const stored = (path) => {
 };
 
 test('an empty file can be stored', async (session) => {
-  dfs('-mkdir', '/new');
+  ownFolder(session, '/new');
   const page = await session.open('/explorer/new');
   await choose(page, bytesFile('empty', Buffer.alloc(0)));
   await page.getByRole('link', { name: 'empty', exact: true }).waitFor();
@@ -23,6 +24,7 @@ test('an empty file can be stored', async (session) => {
 });
 
 test('a file of 5 MB is stored as it was', async (session) => {
+  ownFolder(session, '/new');
   const bytes = crypto.randomBytes(5_000_000);
   const page = await session.open('/explorer/new');
   await choose(page, bytesFile('large', bytes));
@@ -31,6 +33,7 @@ test('a file of 5 MB is stored as it was', async (session) => {
 });
 
 test('several files that are dropped on a folder are stored in it', async (session) => {
+  ownFolder(session, '/new');
   const page = await session.open('/explorer/new');
   await page.evaluate(() => {
     const dataTransfer = new DataTransfer();
@@ -42,6 +45,7 @@ test('several files that are dropped on a folder are stored in it', async (sessi
 });
 
 test('a file of the same name is replaced only when the reader says so', async (session) => {
+  ownFolder(session, '/new', { one: 'one' });
   const page = await session.open('/explorer/new', { allowed: /403/ });
   await choose(page, bytesFile('one', Buffer.from('newer')));
   await page.getByText('Cannot store one. There is a file or folder of this name.').waitFor();
@@ -52,6 +56,7 @@ test('a file of the same name is replaced only when the reader says so', async (
 });
 
 test('who may not store a file reads who they are here, says another name, and can', async (session) => {
+  ownFolder(session, '/new');
   const page = await session.open('/explorer/new', { allowed: /403/, user: '' });
   await choose(page, bytesFile('mine', Buffer.from('mine')));
   await page.getByText(/^Cannot store mine\. Permission denied.*You are dr\.who here; the button at the top of the page changes that\.$/).waitFor();
@@ -61,10 +66,10 @@ test('who may not store a file reads who they are here, says another name, and c
   await button(page, 'Try again').click();
   await page.getByText('mine is stored').waitFor();
   assert.match(dfs('-ls', '/new/mine'), new RegExp(` ${me} `));
-  dfs('-rm', '-skipTrash', '/new/mine');
 });
 
 test('an upload that is stopped leaves nothing', async (session) => {
+  ownFolder(session, '/new', { one: 'one' });
   const page = await session.open('/explorer/new', { allowed: /ERR_|404/ });
   // The bytes wait at the browser until the test has pressed the button.
   let release;
@@ -80,6 +85,7 @@ test('an upload that is stopped leaves nothing', async (session) => {
 });
 
 test('a folder is made, and a name that cannot be is refused with the reason', async (session) => {
+  ownFolder(session, '/new');
   const page = await session.open('/explorer/new', { allowed: /40\d/ });
   await button(page, 'New folder').click();
   await page.getByLabel('Name', { exact: true }).fill('a/b');
@@ -92,6 +98,7 @@ test('a folder is made, and a name that cannot be is refused with the reason', a
 });
 
 test('a file is renamed, and moved by a whole path', async (session) => {
+  ownFolder(session, '/new', { two: 'two', box: null });
   const page = await session.open('/explorer/new/two');
   await button(page, 'Rename').click();
   await page.getByLabel('New name').fill('second');
@@ -105,6 +112,7 @@ test('a file is renamed, and moved by a whole path', async (session) => {
 });
 
 test('permissions, owner and replicas are changed', async (session) => {
+  ownFolder(session, '/new', { three: 'three' });
   const page = await session.open('/explorer/new/three');
   for (const [what, label, value] of [['Permissions', 'Permissions', '600'], ['Owner', 'Owner', 'ann'], ['Replicas', 'How many nodes', '2']]) {
     await button(page, what).click();
@@ -117,6 +125,7 @@ test('permissions, owner and replicas are changed', async (session) => {
 });
 
 test('the storage policy is shown, and changed for what comes later or for all', async (session) => {
+  ownFolder(session, '/new', { three: 'three' });
   const page = await session.open('/explorer/new/three');
   const policy = page.getByRole('row', { name: /^Storage policy/ });
   assert.match(await policy.textContent(), /HOT: all replicas on DISK/);
@@ -142,6 +151,7 @@ test('the storage policy is shown, and changed for what comes later or for all',
 });
 
 test('a file is deleted after a question only', async (session) => {
+  ownFolder(session, '/new', { three: 'three' });
   const page = await session.open('/explorer/new/three');
   await button(page, 'Delete').click();
   await button(page, 'Cancel').click();
@@ -153,6 +163,7 @@ test('a file is deleted after a question only', async (session) => {
 });
 
 test('a button that is pressed twice asks once', async (session) => {
+  ownFolder(session, '/new', { one: 'one' });
   const page = await session.open('/explorer/new/one');
   let asked = 0;
   page.on('requestfinished', (request) => { asked += request.url().includes('GETSERVERDEFAULTS'); });
@@ -163,6 +174,7 @@ test('a button that is pressed twice asks once', async (session) => {
 });
 
 test('several entries that are selected are deleted together', async (session) => {
+  ownFolder(session, '/new', { 'box/second': 'two', empty: '', large: Buffer.alloc(5_000_000), one: 'one' });
   const page = await session.open('/explorer/new');
   await page.getByLabel('Select box').check();
   await page.getByLabel('Select large').check();
@@ -172,8 +184,7 @@ test('several entries that are selected are deleted together', async (session) =
 });
 
 test('where there is a trash, what is deleted goes there, or for good after it was said what is lost', async (session) => {
-  dfs('-mkdir', '-p', '/new/kept', '/new/lost/deep');
-  dfs('-put', '/usr/share/common-licenses/GPL-3', '/new/lost/deep/GPL-3');
+  ownFolder(session, '/new', { kept: null, 'lost/deep/GPL-3': fs.readFileSync(kLicence) });
   tusk('config', 'set', 'dfs.trash_interval', '1d');
   try {
     const page = await session.open('/explorer/new');
@@ -204,6 +215,7 @@ test('where there is a trash, what is deleted goes there, or for good after it w
 });
 
 test('who may not do something is told so, and can say who they are', async (session) => {
+  ownFolder(session, '/new');
   const page = await session.open('/explorer/new', { allowed: /403/, user: 'stranger' });
   await button(page, 'New folder').click();
   await page.getByLabel('Name', { exact: true }).fill('mine');

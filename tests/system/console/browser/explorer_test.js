@@ -2,25 +2,17 @@
 'use strict';
 const assert = require('node:assert/strict');
 const fs = require('node:fs');
-const { promisify } = require('node:util');
-const { base, dfs, me, names, settled, test } = require('./harness.js');
+const { base, dfs, me, names, settled, testAfter } = require('./harness.js');
+const { books, hugeFolder, kLicence } = require('./files.js');
 
-const execFile = promisify(require('node:child_process').execFile);
-const kLicence = '/usr/share/common-licenses/GPL-3';
-const local = (name, bytes) => {
-  const file = `${process.env.WORK}/${name}`;
-  fs.writeFileSync(file, bytes);
-  return file;
-};
+const test = testAfter(books);
 
 test('a folder is entered by its link, and the address is its path', async (session) => {
-  dfs('-mkdir', '-p', '/books/old');
-  dfs('-put', kLicence, '/books/GPL-3');
   const page = await session.open('/explorer');
   await page.getByRole('link', { name: 'books/' }).click();
   await page.getByRole('link', { name: 'GPL-3' }).waitFor();
   assert.equal(page.url(), `${base}/explorer/books`);
-  assert.deepEqual(await names(page), ['GPL-3', 'old/']);
+  assert.deepEqual(await names(page), ['GPL-3', 'blocks', 'bytes', 'long', 'old/']);
 });
 
 test('an address that somebody sent opens the file that it names', async (session) => {
@@ -65,7 +57,6 @@ test('a download has the bytes of the file', async (session) => {
 });
 
 test('a text shows its beginning, and its end when asked', async (session) => {
-  dfs('-put', local('long', `first line\n${'filling\n'.repeat(20_000)}last \u20ac line\n`), '/books/long');
   const page = await session.open('/explorer/books/long');
   const text = page.locator('.preview pre');
   await text.waitFor();
@@ -76,14 +67,12 @@ test('a text shows its beginning, and its end when asked', async (session) => {
 });
 
 test('bytes that are no text are shown as hexadecimal numbers', async (session) => {
-  dfs('-put', local('bytes', Buffer.from([0, 1, 2, 0xff, 0x41, 0x42])), '/books/bytes');
   const page = await session.open('/explorer/books/bytes');
   await page.locator('.preview pre').waitFor();
   assert.match(await page.locator('.preview pre').textContent(), /^00000000 {2}00 01 02 ff 41 42 +\.{4}AB$/);
 });
 
 test('a file shows its blocks, and the nodes that have them', async (session) => {
-  dfs('-put', local('blocks', Buffer.alloc((4 << 20) + 5, 7)), '/books/blocks');
   dfs('-setrep', '-w', '3', '/books/blocks');  // a file is complete with one replica of each block
   const page = await session.open('/explorer/books/blocks');
   const rows = await page.getByRole('region', { name: 'Blocks' }).locator('tbody tr').allTextContents();
@@ -93,8 +82,6 @@ test('a file shows its blocks, and the nodes that have them', async (session) =>
 });
 
 test('owner, permissions, access list, attributes and limits are told', async (session) => {
-  dfs('-setfacl', '-m', 'user:ann:rw-', '/books/GPL-3');
-  dfs('-setfattr', '-n', 'user.origin', '-v', 'Debian <12>', '/books/GPL-3');
   const page = await session.open('/explorer/books/GPL-3');
   const text = await page.locator('.facts').textContent();
   for (const part of [`${me}:supergroup`, '-rw-rw-r--+', 'user:ann:rw-', 'user.origin = "Debian <12>"', '3 of each block']) assert.ok(text.includes(part), `${part} in ${text}`);
@@ -104,10 +91,7 @@ test('owner, permissions, access list, attributes and limits are told', async (s
 });
 
 test('a folder of 5,000 entries comes in pages of 1,000, never as a whole', async (session) => {
-  dfs('-mkdir', '/huge');
-  // Several at a time share the syncs of the NameNode's log.
-  const paths = Array.from({ length: 5000 }, (_, at) => `/huge/part-${String(at).padStart(4, '0')}`);
-  await Promise.all(Array.from({ length: 20 }, (_, part) => execFile(process.env.TUSK, ['dfs', '-mkdir', ...paths.slice(250 * part, 250 * (part + 1))])));
+  await hugeFolder();
   const page = await session.open('/explorer/');
   const whole = [];
   page.on('request', (request) => { if (request.url().includes('op=LISTSTATUS&')) whole.push(request.url()); });

@@ -3,9 +3,14 @@
 const assert = require('node:assert/strict');
 const fs = require('node:fs');
 const { dfs, test } = require('./harness.js');
+const { localFolder, ownFolder } = require('./files.js');
 
 const kFiles = 250;  // more than the browser lists at once
-const tree = `${process.env.WORK}/photos`;
+const kPhotos = {
+  ...Object.fromEntries(Array.from({ length: kFiles }, (_, at) => [`2024/may/${at}`, `picture ${at}`])),
+  'a b%20c': Buffer.alloc(3_000_000, 7),
+  empty: null,
+};
 
 // As from the reader's desktop: the browser itself reads the folder.
 async function drop(page, ...files) {
@@ -15,12 +20,9 @@ async function drop(page, ...files) {
 }
 
 test('a folder that is dropped is stored with all that is in it', async (session) => {
-  fs.mkdirSync(`${tree}/2024/may`, { recursive: true });
-  fs.mkdirSync(`${tree}/empty`);
-  for (let at = 0; at < kFiles; ++at) fs.writeFileSync(`${tree}/2024/may/${at}`, `picture ${at}`);
-  fs.writeFileSync(`${tree}/a b%20c`, Buffer.alloc(3_000_000, 7));
+  const tree = localFolder('photos', kPhotos);
   fs.writeFileSync(`${process.env.WORK}/loose`, 'loose');
-  dfs('-mkdir', '/trees');
+  ownFolder(session, '/trees');
   const page = await session.open('/explorer/trees');
   await drop(page, tree, `${process.env.WORK}/loose`);
   await page.getByText(`photos with ${kFiles + 2} entries is stored, 2.9 MiB.`).waitFor();
@@ -33,6 +35,9 @@ test('a folder that is dropped is stored with all that is in it', async (session
 });
 
 test('what is there already is told in one sentence, and replaced only when the reader says so', async (session) => {
+  const tree = localFolder('photos', kPhotos);
+  ownFolder(session, '/trees');
+  dfs('-put', tree, '/trees');
   fs.writeFileSync(`${tree}/2024/may/7`, 'newer');
   dfs('-rm', '-r', '-skipTrash', '/trees/photos/2024/may/8');
   const page = await session.open('/explorer/trees', { allowed: /403/ });
@@ -46,6 +51,7 @@ test('what is there already is told in one sentence, and replaced only when the 
 });
 
 test('of many files whose upload is stopped, those that have arrived stay, and it is said how many', async (session) => {
+  ownFolder(session, '/trees');
   const page = await session.open('/explorer/trees', { allowed: /ERR_/ });
   let sent = 0;
   await page.route(/op=CREATE.*data=true/, (route) => (++sent > 5 ? undefined : route.continue()));  // the rest hangs
@@ -57,7 +63,8 @@ test('of many files whose upload is stopped, those that have arrived stay, and i
 });
 
 test('nothing can be dropped on a file', async (session) => {
+  ownFolder(session, '/trees', { loose: 'loose' });
   const page = await session.open('/explorer/trees/loose');
-  await drop(page, tree);
+  await drop(page, localFolder('photos', kPhotos));
   await page.getByText('Files can be stored in folders of the present only').waitFor();
 });

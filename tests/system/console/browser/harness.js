@@ -15,6 +15,18 @@ const me = os.userInfo().username;  // started the NameNode, and so may do every
 const tests = [];
 const test = (sentence, run) => tests.push({ sentence, run });
 
+// Returns a `test` whose tests begin with this step, which gets their session. No test may rely on another one.
+const testAfter = (setUp) => (sentence, run) => test(sentence, async (session) => {
+  await setUp(session);
+  await run(session);
+});
+
+// Makes a step that only its first caller runs. Later callers get the same result.
+function once(step) {
+  let done;
+  return () => (done ??= { result: step() }).result;
+}
+
 const tusk = (...words) => execFileSync(process.env.TUSK, words, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'] });
 const dfs = (...words) => tusk('dfs', ...words);
 
@@ -40,6 +52,7 @@ class Session {
     this.contexts = [];
     this.faults = [];
     this.beforeClose = [];
+    this.cleanUps = [];  // run when the test has ended and its pages are closed, the last one first
   }
 
   // `allowed`: console errors that the test provokes, as a refusal that the browser reports too.
@@ -108,6 +121,7 @@ const launchBrowser = () => chromium.launch({
 async function runAll() {
   const browser = await launchBrowser();
   const filter = new RegExp(process.env.FILTER);
+  if (process.env.REVERSE) tests.reverse();
   let passed = 0, failed = 0;
   for (const { sentence, run } of tests.filter((one) => filter.test(one.sentence))) {
     const session = new Session(browser);
@@ -123,10 +137,16 @@ async function runAll() {
       if (session.faults.length > 0) console.log(`        ${session.faults.join('\n        ')}`);
     }
     await session.close();
+    try {
+      for (const cleanUp of session.cleanUps.reverse()) cleanUp();
+    } catch (error) {
+      ++failed;
+      console.log(`FAILED  cleaning up after: ${sentence}\n        ${error.message}`);
+    }
   }
   await browser.close();
   console.log(`${passed} passed, ${failed} failed`);
   process.exitCode = failed > 0 || passed === 0 ? 1 : 0;
 }
 
-module.exports = { answered, assertAccessible, base, dfs, eventually, launchBrowser, me, names, runAll, settled, subnet, test, tusk };
+module.exports = { answered, assertAccessible, base, dfs, eventually, launchBrowser, me, names, once, runAll, settled, subnet, test, testAfter, tusk };

@@ -9,6 +9,7 @@ const ingest = `http://${subnet}.254:9061/`;
 const append = (...rows) => execFileSync(path.join(__dirname, '../../../harness/append_rows.py'), [`${subnet}.254:9060`, 'visits', ...rows], { stdio: 'pipe' });
 
 test('the page of the ingest server follows rows, dead letters and their table, also on a telephone in the dark', async (session) => {
+  for (const action of ['kill', 'restart']) tusk('cluster', action, 'ingest');  // so that it counts from zero
   const page = await session.open(ingest);
   assert.equal(await page.getByRole('heading', { level: 1 }).textContent(), 'Ingest');
   await page.getByRole('row', { name: /^rows 0$/ }).waitFor();

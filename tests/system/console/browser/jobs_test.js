@@ -3,27 +3,34 @@
 const assert = require('node:assert/strict');
 const { execFileSync } = require('node:child_process');
 const path = require('node:path');
-const { assertAccessible, dfs, subnet, test } = require('./harness.js');
+const { assertAccessible, dfs, once, subnet, test, tusk } = require('./harness.js');
 
 const jobs = `http://${subnet}.252:50030`;
 const wordcount = path.join(path.dirname(process.env.TUSK), 'wordcount');
-let id;  // of the first job
+
+function countWords(name, folder) {
+  dfs('-mkdir', folder);
+  dfs('-put', '/usr/share/common-licenses/GPL-3', `${folder}/input`);
+  execFileSync(wordcount, [`${folder}/input`, `${folder}/output`, '--reduces', '2', '--name', name], { stdio: 'pipe' });
+  return /job_\d+_\d+/.exec(tusk('job', 'list', '--all').split('\n').find((line) => line.includes(name)))[0];
+}
+
+const finishedJob = once(() => countWords('<b>finished</b>', '/job-finished'));
 
 test('the JobTracker lists jobs and TaskTrackers, and follows them', async (session) => {
   const page = await session.open(`${jobs}/`);
   assert.equal(await page.getByRole('heading', { level: 1 }).textContent(), 'JobTracker');
   await page.getByText('3 TaskTrackers are alive.').waitFor();
-  dfs('-put', '/usr/share/common-licenses/GPL-3', '/job-input');
-  execFileSync(wordcount, ['/job-input', '/job-output', '--reduces', '2', '--name', 'count <b>words</b>'], { stdio: 'pipe' });
+  const id = countWords('count <b>words</b>', '/job-followed');
   const row = page.getByRole('row', { name: /count <b>words<\/b>.*SUCCEEDED.*1 of 1.*2 of 2/ });
   await row.waitFor();
-  id = /job_\d+_\d+/.exec(await row.textContent())[0];
   await assertAccessible(page, 'the list of jobs');
   await row.getByRole('link').click();
   await page.waitForURL(`${jobs}/jobs/${id}`);
 });
 
 test('the page of a job shows its stages, its timeline, its counters and what its attempts printed', async (session) => {
+  const id = finishedJob();
   const page = await session.open(`${jobs}/jobs/${id}`);
   await page.getByText('Succeeded after').waitFor();
   assert.deepEqual(await page.locator('.stages h3').allTextContents(), ['maps', 'shuffle', 'reduces', 'output']);
@@ -39,6 +46,7 @@ test('the page of a job shows its stages, its timeline, its counters and what it
 });
 
 test('job pages are readable in the dark and on a telephone', async (session) => {
+  const id = finishedJob();
   for (const address of [`${jobs}/`, `${jobs}/jobs/${id}`]) {
     const page = await session.open(address, { colorScheme: 'dark', viewport: { width: 380, height: 800 } });
     await assertAccessible(page, address);
@@ -48,6 +56,7 @@ test('job pages are readable in the dark and on a telephone', async (session) =>
 });
 
 test('job pages need no script', async (session) => {
+  const id = finishedJob();
   const page = await session.open(`${jobs}/jobs/${id}`, { javaScriptEnabled: false });
   await page.getByText('Succeeded after').waitFor();
   assert.equal(await page.locator('.stages li').count(), 4);

@@ -96,6 +96,7 @@ test('a materialized view is judged by what it has read', async (session) => {
   await expect('m', 'BEGIN; CREATE TABLE t (n int); CREATE VIEW v AS SELECT n FROM t WHERE n > 5; CREATE MATERIALIZED VIEW m AS TABLE v; COMMIT', '');
   await expect('m', 'INSERT INTO t VALUES (1)', 'behind');
   addFlow('ann', 'refresher', 'step.a.sql = "REFRESH MATERIALIZED VIEW m"');
+  session.cleanUps.push(() => tuskAs('ann', 'flow', 'remove', 'refresher'));  // another test counts her flows
   await expect('m', 'REFRESH MATERIALIZED VIEW m', '');
   await expect('m', 'BEGIN; INSERT INTO t VALUES (6); REFRESH MATERIALIZED VIEW m; COMMIT', '');
   await expect('m', 'BEGIN; INSERT INTO t VALUES (6); REFRESH MATERIALIZED VIEW m; INSERT INTO t VALUES (8); COMMIT', 'behind');
@@ -190,6 +191,7 @@ test('administrators see the backups, and other users do not', async (session) =
 test('nothing is called well while a service does not answer', async (session) => {
   sqlAs('ann', 'CREATE TABLE calm (n int); CREATE VIEW calmer AS TABLE calm');
   tusk('cluster', 'kill', 'scheduler');
+  session.cleanUps.push(() => tusk('cluster', 'restart', 'down'));
   const page = await reopenAs(session, 'ann', '/lineage?name=calmer', { allowed: /503/ });
   assert.deepEqual(await verdict(page), ['Flows cannot be read, so the graph is incomplete.']);
   assert.deepEqual(await edges(page), ['public.calm > public.calmer']);

@@ -1,8 +1,10 @@
 // Symbolic links: shown as such, and followed.
 'use strict';
 const assert = require('node:assert/strict');
+const fs = require('node:fs');
 const http = require('node:http');
-const { assertAccessible, base, dfs, me, names, test } = require('./harness.js');
+const { assertAccessible, base, dfs, me, names, testAfter } = require('./harness.js');
+const { kLicence, ownFolder } = require('./files.js');
 
 const link = (path, destination) => new Promise((resolve, reject) => {
   const query = new URLSearchParams({ op: 'CREATESYMLINK', destination, 'user.name': me });
@@ -10,12 +12,14 @@ const link = (path, destination) => new Promise((resolve, reject) => {
 });
 const row = (page, name) => page.locator('.listing tbody tr').filter({ has: page.locator(`th a:text-is("${name}")`) });
 
-test('a listing shows where links lead, and gives sizes to files alone', async (session) => {
-  dfs('-mkdir', '-p', '/links/real');
-  dfs('-put', '/usr/share/common-licenses/GPL-3', '/links/real/text');
+const test = testAfter(async (session) => {
+  ownFolder(session, '/links', { 'real/text': fs.readFileSync(kLicence) });
   await link('/links/folder', 'real');
   await link('/links/file', '/links/real/text');
   await link('/links/broken', '../nothing/here');
+});
+
+test('a listing shows where links lead, and gives sizes to files alone', async (session) => {
   const page = await session.open('/explorer/links');
   assert.deepEqual(await names(page), ['broken', 'file', 'folder', 'real/']);
   assert.equal(await row(page, 'file').locator('th').textContent(), 'file \u2192 /links/real/text');

@@ -1,4 +1,4 @@
-// All tests of the pages, in the order in which they leave the cluster as the next ones want it.
+// The tests of the pages, on a cluster of three nodes and one master.
 'use strict';
 const { runAll } = require('./harness.js');
 const hasConsole = require('node:fs').existsSync(`${process.env.TUSK}_console`);
@@ -17,6 +17,4 @@ if (process.env.TABLETS) require('./tablets_test.js');
 if (process.env.FLOWS) require('./flows_test.js');
 if (hasConsole) require('./console_test.js');
 if (hasConsole) require('./console_services_test.js');
-require('./masters_test.js');
-if (hasConsole) require('./console_masters_test.js');
 runAll();

@@ -1,4 +1,4 @@
-// The pages of three masters. The cluster of the other tests grows for them.
+// The pages of three masters.
 'use strict';
 const assert = require('node:assert/strict');
 const { assertAccessible, base, dfs, me, names, settled, subnet, test, tusk } = require('./harness.js');

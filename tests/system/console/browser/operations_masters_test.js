@@ -1,4 +1,4 @@
-// The console's buttons after a failover. The masters that it kills stay down, so this test is the last.
+// The console's buttons after a failover.
 'use strict';
 const assert = require('node:assert/strict');
 const { consoleUrl } = require('./console_harness.js');
@@ -13,6 +13,7 @@ test("after a failover the buttons reach the new masters, with each user's right
   const job = startStream('ann', 'surviving');
   const page = await visitAs(session, 'ann', '/flows/surviving');
   const bob = await visitAs(session, 'bob', '/jobs');
+  session.cleanUps.push(() => tusk('cluster', 'restart', 'down'));
   for (const master of ['jobtracker1', 'scheduler1']) {
     tusk('haadmin', '-transitionToActive', master);
     tusk('cluster', 'kill', master);

@@ -1,8 +1,10 @@
-// The front page, and the pages of the other daemons: last, because nodes die here.
+// The front page, and the pages of the other daemons.
 'use strict';
 const assert = require('node:assert/strict');
-const { assertAccessible, base, dfs, eventually, subnet, test, tusk } = require('./harness.js');
+const { assertAccessible, base, dfs, eventually, subnet, testAfter, tusk } = require('./harness.js');
+const { books } = require('./files.js');
 
+const test = testAfter(books);
 const cluster = (...words) => tusk('cluster', ...words);
 
 test('the overview says that all is well, and shows the figures of status.json', async (session) => {

@@ -1,12 +1,14 @@
 // Readers differ: keyboards, narrow screens, dark rooms, screen readers.
 'use strict';
 const assert = require('node:assert/strict');
-const { answered, assertAccessible, base, dfs, settled, subnet, test } = require('./harness.js');
+const { answered, assertAccessible, base, dfs, settled, subnet, testAfter } = require('./harness.js');
+const { books, hugeFolder, oddNames } = require('./files.js');
 
 const kDataNode = `http://${subnet}.1:9864/`;
 const kJobTracker = `http://${subnet}.252:50030/`;
 const kTaskTracker = `http://${subnet}.1:50060/`;
 
+const test = testAfter(books);
 const focused = (page) => page.evaluate(() => document.activeElement.textContent || document.activeElement.getAttribute('aria-label') || document.activeElement.name);
 async function tabTo(page, text) {
   for (let steps = 0; steps < 60; ++steps) {
@@ -53,6 +55,7 @@ test('all is done by keyboard: walk, make a folder, delete it, give up', async (
 });
 
 test('on a screen of 360 pixels no page is wider than the screen', async (session) => {
+  oddNames();
   const page = await session.open('/', { viewport: { width: 360, height: 700 } });
   for (const where of ['/', '/explorer/', '/explorer/books', '/explorer/books/GPL-3', '/explorer/odd', kDataNode, kJobTracker]) {
     await page.goto(new URL(where, base).href);
@@ -78,6 +81,8 @@ test('pages are dark where the reader wants them dark', async (session) => {
 
 for (const colorScheme of ['light', 'dark']) {
   test(`axe finds no violation on any page (${colorScheme})`, async (session) => {
+    oddNames();
+    await hugeFolder();
     const page = await session.open('/', { colorScheme, allowed: /404/ });
     for (const where of ['/', '/explorer/', '/explorer/books', '/explorer/huge?after=part-4990', '/explorer/odd', '/explorer/books/old', '/explorer/books/GPL-3', '/explorer/books/bytes', '/explorer/none', kDataNode, kJobTracker, kTaskTracker]) {
       await page.goto(new URL(where, base).href);

@@ -3,17 +3,16 @@
 const assert = require('node:assert/strict');
 const http = require('node:http');
 const { base, dfs, me, names, settled, subnet, test } = require('./harness.js');
-
-const kNames = ['<img src=x onerror="alert(1)">', '"><script>alert(1)</script>'.replaceAll('/', '\u2215'), '%2e%2e', 'a?b#c&d=e', "it's 100% \u{1f418} \\ \u00fc", 'javascript%3Aalert(1)', '  spaces  ', 'constructor'];
+const { kOddNames, ownFolder } = require('./files.js');
 
 test('names that look like markup or addresses are text, and their pages open', async (session) => {
-  dfs('-mkdir', '/odd');
-  const page = await session.open('/explorer/odd');
-  await page.getByLabel('Files to upload').setInputFiles(kNames.map((name, at) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(`content ${at}`) })));
-  for (const name of kNames) await page.getByText(`${name} is stored`, { exact: false }).first().waitFor();
+  ownFolder(session, '/safety');
+  const page = await session.open('/explorer/safety');
+  await page.getByLabel('Files to upload').setInputFiles(kOddNames.map((name, at) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(`content ${at}`) })));
+  for (const name of kOddNames) await page.getByText(`${name} is stored`, { exact: false }).first().waitFor();
   await settled(page);  // a listing is drawn anew after each of them
-  assert.deepEqual((await names(page)).sort(), [...kNames].sort());
-  for (const [at, name] of kNames.entries()) {
+  assert.deepEqual((await names(page)).sort(), [...kOddNames].sort());
+  for (const [at, name] of kOddNames.entries()) {
     await page.locator('.listing tbody th a').filter({ hasText: name }).first().click();
     await page.getByText(`content ${at}`).waitFor();
     assert.equal(await page.locator('h1 b').textContent(), name);
@@ -24,7 +23,8 @@ test('names that look like markup or addresses are text, and their pages open', 
 });
 
 test('what a file contains is never run, neither as a page nor as a script', async (session) => {
-  const page = await session.open('/explorer/odd', { allowed: /MIME|Refused|violates|ERR_/ });
+  ownFolder(session, '/safety');
+  const page = await session.open('/explorer/safety', { allowed: /MIME|Refused|violates|ERR_/ });
   const evil = '<script>document.title = "owned"</script>';
   await page.getByLabel('Files to upload').setInputFiles([{ name: 'page.html', mimeType: 'text/html', buffer: Buffer.from(evil) }, { name: 'x.js', mimeType: 'text/javascript', buffer: Buffer.from('document.title = "owned"') }]);
   const link = (name) => page.getByRole('link', { name, exact: true });  // not the file that is still being copied
@@ -33,13 +33,13 @@ test('what a file contains is never run, neither as a page nor as a script', asy
   await link('page.html').click();
   await page.getByText(evil).waitFor();
   assert.notEqual(await page.title(), 'owned');
-  const answer = await page.request.get(`${base}/webhdfs/v1/odd/page.html?op=OPEN`);
+  const answer = await page.request.get(`${base}/webhdfs/v1/safety/page.html?op=OPEN`);
   assert.equal(answer.headers()['x-content-type-options'], 'nosniff');
   assert.equal(answer.headers()['content-type'], 'application/octet-stream');
   assert.match(answer.headers()['content-security-policy'], /sandbox/);
   const ran = await page.evaluate(() => new Promise((resolve) => {
     const script = document.createElement('script');
-    script.src = '/webhdfs/v1/odd/x.js?op=OPEN&data=true';
+    script.src = '/webhdfs/v1/safety/x.js?op=OPEN&data=true';
     script.onload = () => resolve('ran');
     script.onerror = () => resolve('refused');
     document.head.append(script);
@@ -56,22 +56,23 @@ async function elsewhere(session, html, options) {
 }
 
 test('a page of another host cannot change files', async (session) => {
-  dfs('-touchz', '/books/kept');
+  ownFolder(session, '/safety', { text: 'to be kept whole', kept: '' });
   const { page, end } = await elsewhere(session, '<title>elsewhere</title><link rel="icon" href="data:,">', { allowed: /403|405|CORS|ERR_FAILED/ });
-  const target = `${base}/webhdfs/v1/books/GPL-3?op=TRUNCATE&newlength=0&user.name=${me}`;
-  const before = dfs('-checksum', '/books/GPL-3');
+  const target = `${base}/webhdfs/v1/safety/text?op=TRUNCATE&newlength=0&user.name=${me}`;
+  const before = dfs('-checksum', '/safety/text');
   const [answer] = await Promise.all([page.waitForResponse((one) => one.url() === target), page.evaluate((url) => fetch(url, { method: 'POST', mode: 'no-cors' }), target)]);
   assert.equal(answer.status(), 403);
-  const erased = await page.evaluate((url) => fetch(url, { method: 'DELETE' }).then(() => 'sent', () => 'refused'), `${base}/webhdfs/v1/books/kept?op=DELETE&user.name=${me}`);
+  const erased = await page.evaluate((url) => fetch(url, { method: 'DELETE' }).then(() => 'sent', () => 'refused'), `${base}/webhdfs/v1/safety/kept?op=DELETE&user.name=${me}`);
   assert.equal(erased, 'refused');
-  assert.equal(dfs('-checksum', '/books/GPL-3'), before);
-  dfs('-test', '-e', '/books/kept');
+  assert.equal(dfs('-checksum', '/safety/text'), before);
+  dfs('-test', '-e', '/safety/kept');
   end();
 });
 
-test('the refusal has a body that says why, and programs that are no browsers are not asked', async () => {
+test('the refusal has a body that says why, and programs that are no browsers are not asked', async (session) => {
+  ownFolder(session, '/safety');
   const send = (headers) => new Promise((resolve, reject) => {
-    const request = http.request(`${base}/webhdfs/v1/odd/made?op=MKDIRS&user.name=${me}`, { method: 'PUT', headers }, (response) => {
+    const request = http.request(`${base}/webhdfs/v1/safety/made?op=MKDIRS&user.name=${me}`, { method: 'PUT', headers }, (response) => {
       let body = '';
       response.on('data', (piece) => { body += piece; }).on('end', () => resolve({ status: response.statusCode, body }));
     });

@@ -2,7 +2,8 @@
 'use strict';
 const assert = require('node:assert/strict');
 const fs = require('node:fs');
-const { assertAccessible, base, dfs, names, test, tusk } = require('./harness.js');
+const { assertAccessible, base, dfs, names, testAfter, tusk } = require('./harness.js');
+const { ownFolder } = require('./files.js');
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 const answer = (page, name) => page.getByRole('dialog').getByRole('button', { name, exact: true }).click();
@@ -10,6 +11,26 @@ const put = (text, path) => {
   fs.writeFileSync(`${process.env.WORK}/text`, text);
   dfs('-put', '-f', `${process.env.WORK}/text`, path);
 };
+const allowSnapshots = () => tusk('dfsadmin', '-allowSnapshot', '/past');
+
+const test = testAfter((session) => {
+  ownFolder(session, '/past', { changed: 'first', 'deep/gone': 'gone', moved: 'moved' });
+  session.cleanUps.push(() => {
+    allowSnapshots();
+    for (const [, name] of tusk('lsSnapshot', '/past').matchAll(/\.snapshot\/(.+)/g)) dfs('-deleteSnapshot', '/past', name);
+  });
+});
+
+function makeSnapshotsAndChanges() {
+  allowSnapshots();
+  dfs('-createSnapshot', '/past', 'tuesday');
+  dfs('-createSnapshot', '/past');
+  put('second', '/past/changed');
+  dfs('-rm', '-skipTrash', '/past/deep/gone');
+  dfs('-mv', '/past/moved', '/past/deep/here');
+  put('new', '/past/new');
+}
+
 // The page of the folder with its snapshots unfolded.
 async function openSnapshots(session, options) {
   const page = await session.open('/explorer/past', options);
@@ -19,10 +40,6 @@ async function openSnapshots(session, options) {
 }
 
 test('a folder shows its snapshots once they are allowed', async (session) => {
-  dfs('-mkdir', '-p', '/past/deep');
-  put('first', '/past/changed');
-  put('gone', '/past/deep/gone');
-  put('moved', '/past/moved');
   const page = await session.open('/explorer/past');
   assert.equal(await page.getByText('Snapshots', { exact: true }).count(), 0);
   await page.getByText('About this folder').click();
@@ -34,6 +51,7 @@ test('a folder shows its snapshots once they are allowed', async (session) => {
 });
 
 test('snapshots are made, with a name or by the time, and renamed', async (session) => {
+  allowSnapshots();
   const page = await openSnapshots(session);
   await button(page, 'New snapshot').click();
   await page.getByLabel('Name; none').fill('monday');
@@ -52,6 +70,7 @@ test('snapshots are made, with a name or by the time, and renamed', async (sessi
 });
 
 test('a snapshot of a name that is taken is refused with the reason', async (session) => {
+  makeSnapshotsAndChanges();
   const page = await openSnapshots(session, { allowed: /403/ });
   await button(page, 'New snapshot').click();
   await page.getByLabel('Name; none').fill('tuesday');
@@ -60,10 +79,7 @@ test('a snapshot of a name that is taken is refused with the reason', async (ses
 });
 
 test('what changed since a snapshot is listed, with links to where it is or was', async (session) => {
-  put('second', '/past/changed');
-  dfs('-rm', '-skipTrash', '/past/deep/gone');
-  dfs('-mv', '/past/moved', '/past/deep/here');
-  put('new', '/past/new');
+  makeSnapshotsAndChanges();
   const page = await openSnapshots(session);
   await page.getByLabel('From').selectOption('tuesday');
   await button(page, 'Compare').click();
@@ -79,6 +95,7 @@ test('what changed since a snapshot is listed, with links to where it is or was'
 });
 
 test('in a snapshot one can walk and read, nothing offers to change it, and its page says how a file comes back', async (session) => {
+  makeSnapshotsAndChanges();
   const page = await openSnapshots(session);
   await page.getByRole('link', { name: 'tuesday' }).click();
   await page.getByText('/past as it was when the snapshot tuesday was made.').waitFor();
@@ -98,6 +115,7 @@ test('in a snapshot one can walk and read, nothing offers to change it, and its 
 });
 
 test('snapshots are deleted after a question, and the folder stays', async (session) => {
+  makeSnapshotsAndChanges();
   const page = await openSnapshots(session);
   for (const link of await page.getByRole('link', { name: /^(tuesday|s20)/ }).allTextContents()) {
     await button(page, `Delete ${link}`).click();
