@@ -1,12 +1,9 @@
 """A local cluster with its ingest server, and collectors that send into it."""
-import argparse
+import contextlib
 import json
-import pathlib
-import random
 import socket
 import subprocess
-import traceback
-from collections.abc import Callable
+from collections.abc import Iterator
 from typing import Self
 
 from local_cluster import LocalCluster
@@ -88,31 +85,12 @@ class Collector:
         return self.cluster.expect("tusk", "collect", *words, "--once", self.settings, code=code, stdin=stdin)
 
 
-def options_of(program: str, subnet: str) -> argparse.ArgumentParser:
-    parser = argparse.ArgumentParser(prog=program)
-    parser.add_argument("--seed", type=int, default=random.randrange(1 << 31))
-    parser.add_argument("--only", default="", help="cases whose name has this")
-    parser.add_argument("--subnet", default=subnet)
-    parser.add_argument("--bin", type=pathlib.Path, default="build/release/bin")
-    return parser
-
-
-def run_cases(cases: list[Callable[[LocalCluster], str | None]], given: argparse.Namespace, *cluster_flags: str) -> int:
-    cases = [case for case in cases if given.only in case.__name__]
-    print(f"seed {given.seed}", flush=True)
-    failed = 0
-    cluster = LocalCluster(*cluster_flags, subnet=given.subnet, binaries=given.bin)
-    cluster.env = {"TUSK_INGEST_ADDRESS": f"{given.subnet}.250:9060", "TUSK_INGEST_HTTP_ADDRESS": f"{given.subnet}.250:9061",
+@contextlib.contextmanager
+def ingest_cluster(*flags: str) -> Iterator[LocalCluster]:
+    """A cluster whose clients know the address of its IngestServer."""
+    cluster = LocalCluster(*flags)
+    cluster.env = {"TUSK_INGEST_ADDRESS": f"{cluster.subnet}.250:9060", "TUSK_INGEST_HTTP_ADDRESS": f"{cluster.subnet}.250:9061",
                    "XDG_STATE_HOME": str(cluster.scratch / "state")}
     with cluster:
-        for case in cases:
-            try:
-                print(f"ok: {case.__name__.replace('_', ' ')} {case(cluster) or ''}", flush=True)
-            except (AssertionError, subprocess.SubprocessError):
-                failed += 1
-                print(f"FAILED: {case.__name__}\n{traceback.format_exc()}", flush=True)
-        if failed:
-            cluster.print_logs()
+        yield cluster
         cluster.stop()
-    print(f"{len(cases) - failed} passed, {failed} failed")
-    return 1 if failed or not cases else 0

@@ -7,11 +7,11 @@ import unittest
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
+from free_subnet import free_subnet
 from local_cluster import CommandFailed, LocalCluster
 from mariadb_server import IS_MYSQL, MariadbServer
 from waiting import poll, wait_until
 
-SUBNET = "127.0.137"
 SUPERUSER = getpass.getuser()
 NUMBERS = itertools.count(1)
 only_mariadb = unittest.skipIf(IS_MYSQL, "needs MariaDB")
@@ -21,9 +21,10 @@ only_mysql = unittest.skipUnless(IS_MYSQL, "needs MySQL")
 class BinlogCase(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
+        cls.other_host = f"{free_subnet()}.1"
         # MySQL logs cascades from 9.6 on. With this it behaves like its older versions.
-        cls.source = cls.enterClassContext(MariadbServer(f"{SUBNET}.200", "--loose-innodb-native-foreign-keys=ON"))
-        cls.cluster = cls.enterClassContext(LocalCluster("--set", f"sql.allowed_databases={SUBNET}.200,{SUBNET}.201", nodes=1, subnet=SUBNET))
+        cls.source = cls.enterClassContext(MariadbServer(f"{free_subnet()}.1", "--loose-innodb-native-foreign-keys=ON"))
+        cls.cluster = cls.enterClassContext(LocalCluster("--set", f"sql.allowed_databases={cls.source.host},{cls.other_host}", nodes=1))
 
     def setUp(self):
         self.name = f"db{next(NUMBERS)}"

@@ -1,12 +1,12 @@
 """What the tests of subscriptions to PostgreSQL share."""
 import unittest
 
+from free_subnet import free_subnet
 from local_cluster import LocalCluster
 from postgres_server import PostgresServer
 from subscribed import source_session, tusk_session
 from waiting import poll, wait_until
 
-SUBNET = "127.0.121"
 # It does not compress, so PostgreSQL stores it outside its row.
 LARGE = "(SELECT string_agg(md5(i::text), '') FROM generate_series(1, 313) i)"
 
@@ -18,8 +18,8 @@ class CaptureCase(unittest.TestCase):
 
     @classmethod
     def setUpClass(cls):
-        cls.server = cls.enterClassContext(PostgresServer(f"{SUBNET}.200"))
-        cls.cluster = cls.enterClassContext(LocalCluster("--set", f"sql.allowed_databases={cls.server.host}", nodes=1, subnet=SUBNET))
+        cls.server = cls.enterClassContext(PostgresServer(f"{free_subnet()}.1"))
+        cls.cluster = cls.enterClassContext(LocalCluster("--set", f"sql.allowed_databases={cls.server.host}", nodes=1))
         cls.source, cls.tusk = source_session(cls.server), tusk_session(cls.cluster)
         cls.addClassCleanup(cls.source.close)
         cls.addClassCleanup(cls.tusk.close)

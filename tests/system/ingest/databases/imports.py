@@ -3,6 +3,7 @@ import subprocess
 import unittest
 from contextlib import contextmanager
 
+from free_subnet import free_subnet
 from local_cluster import LocalCluster
 from postgres_server import PASSWORD, PostgresServer
 from waiting import wait_until
@@ -14,14 +15,13 @@ MERGE = (*MODIFIED, "--merge-key", "id")
 
 class ImportCase(unittest.TestCase):
     server: type = PostgresServer
-    subnet = "127.0.108"
     nodes = 1
     target: tuple[str, ...] = ()
 
     @classmethod
     def setUpClass(cls):
-        cls.source = cls.enterClassContext(cls.server(f"{cls.subnet}.200"))
-        cls.cluster = cls.enterClassContext(LocalCluster(nodes=cls.nodes, subnet=cls.subnet))
+        cls.source = cls.enterClassContext(cls.server(f"{free_subnet()}.1"))
+        cls.cluster = cls.enterClassContext(LocalCluster(nodes=cls.nodes))
         cls.cluster.tusk("dfs", "-put", "-", "/password", stdin=PASSWORD + "\n")
         cls.log = cls.cluster.scratch / "log"
 

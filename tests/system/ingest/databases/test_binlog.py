@@ -4,8 +4,8 @@ import os
 import re
 import signal
 
-import selection
-from binlogs import SUBNET, BinlogCase, only_mariadb, only_mysql
+import pytest
+from binlogs import BinlogCase, only_mariadb, only_mysql
 from local_cluster import seeded_random
 from mariadb_server import IS_MYSQL, MariadbServer
 from mysql_values import RandomValues
@@ -16,6 +16,7 @@ RESET_LOG = "RESET BINARY LOGS AND GTIDS" if IS_MYSQL else "RESET MASTER"
 
 
 class Binlog(BinlogCase):
+    @pytest.mark.ci
     def test_awkward_values_are_the_same_by_copy_and_by_log(self):
         row = "'b', 0, '0000-00-00', 18446744073709551615, 'a', 16777215, '-838:59:59', '2026-01-02 12:04:05.5'"
         self.write(f"""SET sql_mode = ''; CREATE TABLE t (id int PRIMARY KEY, e enum('a', 'b'), y year, d date, u bigint unsigned, b binary(4), f float,
@@ -66,6 +67,7 @@ class Binlog(BinlogCase):
         self.assert_never_copied("t")
         self.assertEqual(self.rows("SELECT * FROM t"), ["4|x|8|12|5"])
 
+    @pytest.mark.ci
     def test_changes_of_tables_are_followed(self):
         self.write("""CREATE TABLE t (id int PRIMARY KEY, a text, b int) PARTITION BY RANGE (id) (PARTITION low VALUES LESS THAN (2), PARTITION high VALUES
             LESS THAN MAXVALUE); INSERT INTO t VALUES (1, 'x', 1), (2, 'y', 2)""")
@@ -84,6 +86,7 @@ class Binlog(BinlogCase):
         self.write("DROP TABLE old")
         self.await_text(lambda: self.table_status("old"), "^stopped.*no longer has")
 
+    @pytest.mark.ci
     def test_the_history_keeps_the_values_of_renamed_columns(self):
         self.write("CREATE TABLE t (id int PRIMARY KEY, a text, b text, c text); INSERT INTO t VALUES (1, 'a', 'b', 'c')")
         self.subscribe(options=", history")
@@ -111,6 +114,7 @@ class Binlog(BinlogCase):
         self.assert_same("t")
         self.assertEqual(self.rows("SELECT b, a FROM t_history ORDER BY valid_from"), ["old|", "new|", "new|last"])
 
+    @pytest.mark.ci
     def test_the_history_keeps_versions_of_one_second_and_after_a_future_time(self):
         self.write("CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 0)")
         self.subscribe(options=", history")
@@ -119,6 +123,7 @@ class Binlog(BinlogCase):
         self.assertEqual(self.rows("SELECT n FROM t_history WHERE valid_from < now() ORDER BY valid_from"), list("01234"))
 
     @only_mariadb
+    @pytest.mark.ci
     def test_the_history_follows_an_alter_in_two_phases_once(self):
         self.write("CREATE TABLE t (id int PRIMARY KEY, a int, b int); INSERT INTO t VALUES (1, 2, 3)")
         self.subscribe(options=", history")
@@ -126,6 +131,7 @@ class Binlog(BinlogCase):
         self.catch_up()
         self.assertEqual(self.rows("SELECT old, a FROM t_history"), ["2|3"])
 
+    @pytest.mark.ci
     def test_the_advice_for_a_zero_byte_works(self):
         self.write("CREATE TABLE t (id int PRIMARY KEY, v varchar(9) CHARACTER SET latin1); INSERT INTO t VALUES (1, 'a')")
         self.subscribe(options=", history")
@@ -171,6 +177,7 @@ class Binlog(BinlogCase):
             self.write(step)
             self.assert_same("child", "grandchild", "tree")
 
+    @pytest.mark.ci
     def test_cascades_by_exact_keys_copy_nothing(self):
         self.write("""CREATE TABLE p (id int PRIMARY KEY, code binary(2) UNIQUE, name varchar(9) UNIQUE);
             CREATE TABLE c (id int PRIMARY KEY, p int, up int, FOREIGN KEY (p) REFERENCES p (id) ON DELETE CASCADE ON UPDATE CASCADE,
@@ -188,6 +195,7 @@ class Binlog(BinlogCase):
             self.assertEqual(self.rows("SELECT upper(encode(code, 'hex')) FROM coded ORDER BY 1"), self.write("SELECT hex(code) FROM coded ORDER BY 1"))
         self.assert_never_copied("c", "g", "coded")
 
+    @pytest.mark.ci
     def test_everyday_alterations_copy_nothing_and_keep_all_versions(self):
         self.write("CREATE TABLE t (id int PRIMARY KEY, n int, m enum('a', 'b'), old text)")
         self.subscribe(options=", history")
@@ -216,6 +224,7 @@ class Binlog(BinlogCase):
                 self.assertEqual(self.rows("SELECT count(*) FROM (TABLE a_child EXCEPT TABLE a UNION ALL (TABLE b_child EXCEPT TABLE b)) orphans"), ["0"])
         self.assert_same("a", "a_child", "b", "b_child")
 
+    @pytest.mark.ci
     def test_xa_transactions_appear_when_they_commit(self):
         def prepare(xid):
             self.write(f"XA START '{xid}'; INSERT INTO t VALUES ('{xid}'); XA END '{xid}'; XA PREPARE '{xid}'")
@@ -340,7 +349,7 @@ class Binlog(BinlogCase):
 
     @only_mysql
     def test_cascades_that_mysql_logs_copy_nothing(self):
-        self.source = self.enterContext(MariadbServer(f"{SUBNET}.201"))
+        self.source = self.enterContext(MariadbServer(self.other_host))
         self.setUp()
         self.write("""CREATE TABLE p (id int PRIMARY KEY); CREATE TABLE c (id int PRIMARY KEY, p int, FOREIGN KEY (p) REFERENCES p (id) ON DELETE CASCADE ON UPDATE
             CASCADE); CREATE TABLE tree (id int PRIMARY KEY, up int, FOREIGN KEY (up) REFERENCES tree (id) ON DELETE CASCADE)""")
@@ -376,7 +385,3 @@ class Binlog(BinlogCase):
                 self.catch_up()
                 assert_balanced()
         self.assert_same("accounts", "ledger")
-
-
-if __name__ == "__main__":
-    selection.main()

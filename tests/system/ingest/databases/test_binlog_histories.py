@@ -1,9 +1,8 @@
 """The histories of histories.py on MariaDB or MySQL."""
 import subprocess
 
-import selection
 from binlogs import BinlogCase
-from histories import FIRST_ROWS, Histories, History
+from source_histories import FIRST_ROWS, Histories, History
 from subscribed import tusk_session
 from waiting import poll
 
@@ -91,7 +90,3 @@ class OnMysql(Histories, BinlogCase):
         end = self.source_rows("SELECT /*M! @@gtid_binlog_pos */ /*!80000 @@gtid_executed */")[0][0]
         query = f"SELECT state, latest_end_lsn::text, error FROM pg_stat_subscription WHERE subname = '{self.name}'"
         self.assertTrue(poll(lambda: (row := self.tusk(query)[0])[0] == "running" and (row[1] or "").startswith(end), 120, interval=0.1), (end, self.tusk(query)))
-
-
-if __name__ == "__main__":
-    selection.main()

@@ -4,7 +4,7 @@ import signal
 import subprocess
 
 import psycopg
-import selection
+import pytest
 from captures import LARGE, CaptureCase
 from local_cluster import seeded_random
 from postgres_server import PASSWORD
@@ -13,6 +13,7 @@ from waiting import wait_until
 
 
 class Subscriptions(CaptureCase):
+    @pytest.mark.ci
     def test_values_of_every_type_arrive_equal_by_copy_and_by_log(self):
         values = {"boolean": "t", "smallint": "-32768", "bigint": "9223372036854775807", "real": "1.2345678", "float8": "NaN", "numeric(10,2)": "1.5",
                   "numeric": "0.12345678901234567", "numeric(50,25)": "0.1234567890123456789012345", "text": "ä\t\\N\n\\u\r", "varchar(3)": "",
@@ -57,6 +58,7 @@ class Subscriptions(CaptureCase):
         self.source("UPDATE t0 SET id = -id")
         self.assert_follows("at_first", *tables)
 
+    @pytest.mark.ci
     def test_a_large_value_survives_updates_of_other_columns_and_of_the_key(self):
         self.source(f"""CREATE TABLE t (id int PRIMARY KEY, n int, big text); INSERT INTO t VALUES (1, 0, {LARGE}), (2, 0, 'x' || {LARGE});
             CREATE TABLE by_big (big text PRIMARY KEY, n int); INSERT INTO by_big VALUES (left({LARGE}, 2400), 0)""")
@@ -68,6 +70,7 @@ class Subscriptions(CaptureCase):
             self.assert_follows("t", "by_big")
         self.assertEqual(self.tusk("SELECT count(*) FROM t_history WHERE big IS NULL"), [(0,)])
 
+    @pytest.mark.ci
     def test_changed_keys_equal_rows_and_truncation(self):
         self.source("""CREATE TABLE t (id int PRIMARY KEY); INSERT INTO t VALUES (1); CREATE TABLE cut (id int PRIMARY KEY); INSERT INTO cut VALUES (1);
             CREATE TABLE bag (n int, s text); ALTER TABLE bag REPLICA IDENTITY FULL; INSERT INTO bag VALUES (1, NULL), (1, NULL)""")
@@ -89,6 +92,7 @@ class Subscriptions(CaptureCase):
             self.assert_follows("bag")
             self.assertEqual(self.text_rows(self.tusk, "SELECT f, list FROM bag_history WHERE valid_to IS NULL"), self.text_rows(self.source, "TABLE bag"))
 
+    @pytest.mark.ci
     def test_a_row_with_a_large_value_can_enter_the_row_filter(self):
         self.source(f"CREATE TABLE t (id int PRIMARY KEY, big text); INSERT INTO t VALUES (1, {LARGE})")
         self.subscribe(publication="FOR TABLE t WHERE (id > 2)")
@@ -152,6 +156,7 @@ class Subscriptions(CaptureCase):
         self.catch_up()
         self.assertEqual(self.tusk.value(f"SELECT array_agg(id ORDER BY id) FROM {table}"), ids)
 
+    @pytest.mark.ci
     def test_an_archive_keeps_the_rows_that_the_source_prunes(self):
         """PostgreSQL's own subscriber has each row that was ever inserted."""
         self.source("""CREATE TABLE t (id int PRIMARY KEY) PARTITION BY RANGE (id); CREATE TABLE early PARTITION OF t FOR VALUES FROM (0) TO (3);
@@ -165,6 +170,7 @@ class Subscriptions(CaptureCase):
             self.assert_ids("t", list(range(number + 1)))
         self.assertIn("archive", self.table_status("t", "warning")[0])
 
+    @pytest.mark.ci
     def test_an_archive_keeps_its_rows_when_it_is_published_again(self):
         self.source("CREATE TABLE t (id int PRIMARY KEY); INSERT INTO t VALUES (1), (2); CREATE TABLE other (id int PRIMARY KEY)")
         self.subscribe(publication="FOR TABLE t, other WITH (publish = 'insert')")
@@ -177,6 +183,7 @@ class Subscriptions(CaptureCase):
         wait_until(lambda: "is an archive" in self.await_stop("t"), "the refusal of a new copy")
         self.assert_ids("t", [1, 2])
 
+    @pytest.mark.ci
     def test_an_archive_gains_columns_and_stops_where_it_would_need_a_new_copy(self):
         for table in "t", "replaced":
             self.source(f"CREATE TABLE {table} (id int PRIMARY KEY); INSERT INTO {table} VALUES (1)")
@@ -422,7 +429,3 @@ class Subscriptions(CaptureCase):
         self.source(f"SET search_path = {self.name}; INSERT INTO t VALUES (2)")
         self.assert_follows("t")
         self.assertNotIn(PASSWORD, self.cluster.log("sqlgateway"))
-
-
-if __name__ == "__main__":
-    selection.main()

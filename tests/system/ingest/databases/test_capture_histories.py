@@ -1,8 +1,8 @@
 """The histories of histories.py on PostgreSQL."""
 import psycopg
-import selection
+import pytest
 from captures import LARGE, CaptureCase
-from histories import FIRST_ROWS, Histories, History
+from source_histories import FIRST_ROWS, Histories, History
 
 ZONES = ["UTC", "America/St_Johns", "Asia/Kathmandu", "Europe/Berlin"]
 # Each type, with an expression of the number {0}.
@@ -37,6 +37,7 @@ class PostgresHistory(History):
                 f"CREATE TABLE {t}_{n} (LIKE {t}); INSERT INTO {t}_{n} (id, {self.stamp}) VALUES ({n}, {n}); ALTER TABLE {t} ATTACH PARTITION {t}_{n} FOR VALUES IN ({n})"]
 
 
+@pytest.mark.ci
 class OnPostgres(Histories, CaptureCase):
     history_class = PostgresHistory
 
@@ -66,7 +67,3 @@ class OnPostgres(Histories, CaptureCase):
         self.server.crash()
         self.server.start()
         self.source(f"SET search_path = {self.name}")
-
-
-if __name__ == "__main__":
-    selection.main()

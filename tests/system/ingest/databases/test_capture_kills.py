@@ -7,7 +7,8 @@ import unittest
 from collections import Counter
 
 import psycopg
-import selection
+import pytest
+from free_subnet import free_subnet
 from local_cluster import LocalCluster, seeded_random
 from postgres_server import PostgresServer
 from subscribed import (
@@ -19,11 +20,11 @@ from subscribed import (
 )
 from waiting import wait_until
 
-SUBNET = "127.0.122"
 VICTIMS = {"job": 60, "source": 20, "connections": 12, "sqlgateway": 3, "namenode": 3, "node1/datanode": 2}
 TABLES = ["pgbench_accounts", "pgbench_tellers", "pgbench_branches", "pgbench_history"]
 
 
+@pytest.mark.ci
 class Kills(unittest.TestCase):
     def run(self, result=None):
         # unittest skips the cleanups when it is interrupted, and the threads and servers would go on.
@@ -33,8 +34,8 @@ class Kills(unittest.TestCase):
             self.doCleanups()
 
     def setUp(self):
-        self.server = self.enterContext(PostgresServer(f"{SUBNET}.200"))
-        self.cluster = self.enterContext(LocalCluster("--set", f"sql.allowed_databases={self.server.host}", nodes=1, subnet=SUBNET))
+        self.server = self.enterContext(PostgresServer(f"{free_subnet()}.1"))
+        self.cluster = self.enterContext(LocalCluster("--set", f"sql.allowed_databases={self.server.host}", nodes=1))
         self.source, self.tusk = source_session(self.server), tusk_session(self.cluster)
         self.addCleanup(self.source.close)
         self.addCleanup(self.tusk.close)
@@ -118,7 +119,3 @@ class Kills(unittest.TestCase):
         for table in TABLES:
             self.assertTrue(Counter(self.tusk(f"TABLE {table}")) == Counter(self.source(f"TABLE {table}")), table)
         print(f"{dict(Counter(victims))}; {len(counts)} queries saw {len(set(counts))} states, the last with {counts[-1]} transactions")
-
-
-if __name__ == "__main__":
-    selection.main()

@@ -4,7 +4,7 @@ import os
 import signal
 
 import psycopg
-import selection
+import pytest
 from captures import CaptureCase
 from subscribed import source_session, subscription_process
 from waiting import wait_until
@@ -15,6 +15,7 @@ class Schema(CaptureCase):
         names = ", ".join(name.decode() for name in self.text_rows(self.source, f"TABLE {table}")[0])
         self.assertEqual(self.text_rows(self.tusk, f"SELECT {names} FROM {table}_history WHERE valid_to IS NULL"), self.text_rows(self.source, f"TABLE {table}"))
 
+    @pytest.mark.ci
     def test_everyday_changes_copy_nothing(self):
         self.source("""CREATE TYPE mood AS ENUM ('sad', 'ok'); CREATE TABLE t (id int PRIMARY KEY, a varchar(3), m mood, body text); CREATE TABLE narrow (id int PRIMARY KEY);
             CREATE TABLE root (id int PRIMARY KEY, n int) PARTITION BY RANGE (id); CREATE TABLE low PARTITION OF root FOR VALUES FROM (0) TO (100)""")
@@ -36,6 +37,7 @@ class Schema(CaptureCase):
         query = "SELECT id FROM t WHERE m < 'ok' ORDER BY m, id"
         self.assertEqual(self.tusk(query), self.source(query))
 
+    @pytest.mark.ci
     def test_views_and_the_history_keep_their_columns(self):
         self.source("CREATE TABLE t (id int PRIMARY KEY, fax int, a int, b int); ALTER TABLE t DROP fax; INSERT INTO t VALUES (1, 2, 3)")
         self.subscribe(", history")
@@ -75,6 +77,7 @@ class Schema(CaptureCase):
             for time, gaps in (known, 0), (missed, 1):
                 self.assertEqual(self.tusk.value(f"SELECT count(*) FROM t_history_gaps WHERE '{time}' BETWEEN gap_from AND gap_to"), gaps)
 
+    @pytest.mark.ci
     def test_a_copy_that_waits_shows_as_lag_and_holds_up_no_other_table(self):
         self.source("CREATE TABLE small (id int)")
         self.subscribe()
@@ -89,6 +92,7 @@ class Schema(CaptureCase):
         self.assert_follows("t")
         wait_until(lambda: self.status("lag_ms") == (0,), "the end of the lag")
 
+    @pytest.mark.ci
     def test_rows_of_a_large_table_are_found_by_its_index(self):
         self.source("CREATE TABLE t (id uuid, k int, n int, PRIMARY KEY (id, k)); INSERT INTO t SELECT md5(i::text)::uuid, i % 2, i FROM generate_series(1, 30000) i")
         self.subscribe(", history")
@@ -109,6 +113,7 @@ class Schema(CaptureCase):
             self.catch_up()
             self.assertEqual(self.tusk(query), self.source(query))
 
+    @pytest.mark.ci
     def test_a_plain_numeric_gets_the_digits_that_it_needs(self):
         self.source("CREATE TABLE t (id int PRIMARY KEY, a numeric, b numeric); INSERT INTO t VALUES (1, 1 / 3.0, 1.50)")
         self.subscribe(", history")
@@ -149,7 +154,3 @@ class Schema(CaptureCase):
             self.catch_up()
             self.assertEqual([self.tusk(query), self.tusk(f"{query}_history WHERE valid_to IS NULL")], [self.source(query)] * 2)
         self.assertEqual(self.tusk("SELECT n FROM t_history WHERE id = 9 ORDER BY valid_from"), [(0,), (1,), (100,), (200,), (400,)])
-
-
-if __name__ == "__main__":
-    selection.main()

@@ -4,11 +4,11 @@ import os
 import subprocess
 import unittest
 
-import selection
+import pytest
+from free_subnet import free_subnet
 from local_cluster import BIN, ROOT, LocalCluster
 from postgres_server import PostgresServer
 
-SUBNET = "127.0.148"
 EXAMPLE = ROOT / "ingest/examples/etl"
 # Bob: 8.00 + 4 * 4.50. Ann in Oslo: 2 * 4.50, and the corrected 6.25. Dee: 3 * 6.25. Ann in Stockholm: 2 * 8.00.
 REPORT = [["2026-01-01", "IT", "2", "26.00"], ["2026-01-01", "NO", "2", "15.25"], ["2026-01-01", "unknown", "1", "18.75"], ["2026-02-01", "SE", "1", "16.00"]]
@@ -17,8 +17,8 @@ REPORT = [["2026-01-01", "IT", "2", "26.00"], ["2026-01-01", "NO", "2", "15.25"]
 class Warehouse(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.postgres = cls.enterClassContext(PostgresServer(f"{SUBNET}.200"))
-        cls.cluster = cls.enterClassContext(LocalCluster(nodes=1, subnet=SUBNET))
+        cls.postgres = cls.enterClassContext(PostgresServer(f"{free_subnet()}.1"))
+        cls.cluster = cls.enterClassContext(LocalCluster(nodes=1))
 
     def sql(self, statements):
         return self.cluster.tusk("sql", "-qAt", "-c", statements).splitlines()
@@ -26,6 +26,7 @@ class Warehouse(unittest.TestCase):
     def profile(self, *words, code=0):
         return json.loads(self.cluster.expect("tusk", "profile", "--json", *words, code=code).stdout)
 
+    @pytest.mark.ci
     def test_profile_measures_columns_as_postgres_does(self):
         table = """CREATE TABLE measured AS SELECT i AS id, nullif(i % 7, 0)::smallint AS "Day", (i * 1.25)::numeric(8,2) AS price, i / 4.0::float8 AS x,
             (ARRAY['', ' ', 'b', NULL, 'ä'])[1 + i % 5] AS note, date '2026-01-01' + i % 40 AS day2, i % 3 * interval '1 hour' AS span, NULL::timestamp AS never,
@@ -46,6 +47,7 @@ class Warehouse(unittest.TestCase):
         self.assertEqual([column["nulls"] for column in self.profile("/measured.parquet", "--columns", "note")["columns"]], [200])
         self.assertEqual(self.profile("measured", "--where", "false", "--key", "id")["rows"], 0)
 
+    @pytest.mark.ci
     def test_profile_finds_violations_of_given_and_declared_checks(self):
         self.sql("""CREATE TABLE "Parents" (a int, b int, PRIMARY KEY (a, b)); INSERT INTO "Parents" VALUES (1, 1);
             CREATE TABLE children (id int PRIMARY KEY, a int, b int, code text UNIQUE, FOREIGN KEY (a, b) REFERENCES "Parents");
@@ -86,7 +88,7 @@ class Warehouse(unittest.TestCase):
 class Example(unittest.TestCase):
     def test_one_command_gives_the_report(self):
         done = subprocess.run([EXAMPLE / "run"], capture_output=True, text=True, timeout=600, check=False,
-                              env=os.environ | {"TUSK_ETL_BIN": str(BIN), "TUSK_ETL_SUBNET": "127.0.149"})
+                              env=os.environ | {"TUSK_ETL_BIN": str(BIN), "TUSK_ETL_SUBNET": free_subnet()})
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
         report = [line.replace("|", " ").split() for line in done.stdout.splitlines()[-5:-1]]
         self.assertEqual(report, REPORT)
@@ -94,8 +96,8 @@ class Example(unittest.TestCase):
 
 class DailyFlow(unittest.TestCase):
     def test_two_nights_give_the_report(self):
-        postgres = self.enterContext(PostgresServer(f"{SUBNET}.200"))
-        cluster = self.enterContext(LocalCluster("--flows", nodes=1, subnet=SUBNET))
+        postgres = self.enterContext(PostgresServer(f"{free_subnet()}.1"))
+        cluster = self.enterContext(LocalCluster("--flows", nodes=1))
         cluster.tusk("sql", "-q", "-v", "ON_ERROR_STOP=1", "-f", EXAMPLE / "schema.sql")
         cluster.tusk("dfs", "-put", "-", "/password", stdin="unused\n")
         cluster.tusk("flow", "add", EXAMPLE / "daily.toml", "--param", f"url={postgres.url}", "--param", "username=admin", "--param", "password_file=/password")
@@ -104,7 +106,3 @@ class DailyFlow(unittest.TestCase):
             postgres.query(changes.read_text())
             cluster.tusk("flow", "run", "warehouse", f"{changes.stem}T02:00")
         self.assertEqual([row.split("|") for row in postgres.query("SELECT * FROM reports.revenue WHERE orders > 0 ORDER BY 1, 2")], REPORT)
-
-
-if __name__ == "__main__":
-    selection.main()

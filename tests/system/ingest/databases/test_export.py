@@ -9,13 +9,13 @@ import unittest
 from decimal import Decimal
 
 import pyarrow.orc
-import selection
+import pytest
+from free_subnet import free_subnet
 from local_cluster import LocalCluster, seeded_random
 from mariadb_server import IS_MYSQL, MariadbServer
 from postgres_server import PASSWORD, PostgresServer
 from waiting import wait_until
 
-SUBNET = "127.0.147"
 UPSERT = ("--update-key", "id", "--update-mode", "allowinsert")
 NUMBERS = itertools.count()
 
@@ -42,9 +42,9 @@ class Target:
 class Exports(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        postgres = cls.enterClassContext(PostgresServer(f"{SUBNET}.200"))
-        mariadb = cls.enterClassContext(MariadbServer(f"{SUBNET}.201", "--sql-mode="))
-        cls.cluster = cls.enterClassContext(LocalCluster(nodes=1, subnet=SUBNET))
+        postgres = cls.enterClassContext(PostgresServer(f"{free_subnet()}.1"))
+        mariadb = cls.enterClassContext(MariadbServer(f"{free_subnet()}.1", "--sql-mode="))
+        cls.cluster = cls.enterClassContext(LocalCluster(nodes=1))
         cls.cluster.tusk("dfs", "-put", "-", "/password", stdin=PASSWORD + "\n")
         cls.postgres, cls.mariadb = Target("postgres", postgres, postgres.url), Target("mariadb", mariadb, mariadb.url)
         cls.odbc = Target("odbc", postgres, f"odbc:DRIVER=PostgreSQL Unicode;SERVER={postgres.host};DATABASE=postgres")
@@ -71,6 +71,7 @@ class Exports(unittest.TestCase):
     def job(self, *words):
         return self.cluster.tusk("sqoop", "job", *words)
 
+    @pytest.mark.ci
     def test_a_collision_in_row_25000_leaves_none(self):
         source = self.directory(*("".join(f"{i},new\n" for i in range(first, first + 10000)) for first in (1, 10001, 20001)))
         for target in self.targets:
@@ -82,6 +83,7 @@ class Exports(unittest.TestCase):
                     self.assertIn("30000 (1 updated, 29999 inserted)", self.export(target, table, *source, *UPSERT))
                     self.assertEqual(target.query(f"SELECT count(*), sum(id), max(v) FROM {table}"), ["30000|450015000|new"])
 
+    @pytest.mark.ci
     def test_update_and_upsert_go_by_the_named_key(self):
         source, repeated, null = self.directory("1,new\n2,b\n"), self.directory("1,x\n3,y\n", "3,z\n"), self.directory("null,x\n")
         for target, key in zip(self.targets * 2, ["PRIMARY KEY"] * 3 + [""] * 3, strict=True):
@@ -156,6 +158,7 @@ class Exports(unittest.TestCase):
             self.assertIn(message, self.refused(self.mariadb, table, *source))
         self.assertEqual(self.mariadb.rows("plain"), [])
 
+    @pytest.mark.ci
     def test_values_of_tables_and_typed_files_arrive_equal(self):
         # Each has Tusk's and PostgreSQL's type, a value, MariaDB's type, and what MariaDB then shows.
         values = [("boolean", "true", "boolean", "1"), ("bigint", "-9223372036854775808", "bigint", None), ("numeric(20,0)", "18446744073709551615", "bigint unsigned", None),
@@ -409,7 +412,3 @@ class Exports(unittest.TestCase):
                 self.assertIn("absent", self.cluster.refused("sqoop", "eval", *target.flags, "-e", "SELECT * FROM absent"))
                 self.assertIn(table, tool("list-tables"))
                 self.assertIn("shop" if target is self.mariadb else "postgres", tool("list-databases"))
-
-
-if __name__ == "__main__":
-    selection.main()

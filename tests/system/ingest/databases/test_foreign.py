@@ -8,14 +8,15 @@ import unittest
 import urllib.request
 
 import psycopg
-import selection
+import pytest
+from free_subnet import free_subnet
 from local_cluster import LocalCluster, set_flags
 from mariadb_server import MariadbServer
 from postgres_server import PASSWORD, PostgresServer
 from waiting import wait_until
 
-SUBNET = "127.0.117"
-SOURCE, MARIADB, UNLISTED = (f"{SUBNET}.{number}" for number in (200, 201, 202))
+DATABASES = free_subnet()
+SOURCE, MARIADB, UNLISTED = (f"{DATABASES}.{number}" for number in (200, 201, 202))
 ADMIN = getpass.getuser()
 LOGIN = f"OPTIONS (user 'writer', password '{PASSWORD}')"
 SERVER = f"FOREIGN DATA WRAPPER postgres_fdw OPTIONS (host '{SOURCE}', dbname 'postgres')"
@@ -32,7 +33,7 @@ class Foreign(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         cls.source = cls.enterClassContext(PostgresServer(SOURCE))
-        cls.cluster = LocalCluster(*set_flags({"sql.allowed_databases": f"{SOURCE}:5432, {MARIADB}, odbc:listed"}), nodes=1, subnet=SUBNET)
+        cls.cluster = LocalCluster(*set_flags({"sql.allowed_databases": f"{SOURCE}:5432, {MARIADB}, odbc:listed"}), nodes=1)
         home = cls.cluster.scratch
         (home / "odbc.ini").write_text("".join(f"[{name}]\nDriver=PostgreSQL Unicode\nServername={SOURCE}\nDatabase=postgres\n" for name in ("listed", "other")))
         (home / ".pgpass").write_text(f"*:*:*:*:{PASSWORD}\n")
@@ -66,6 +67,7 @@ class Foreign(unittest.TestCase):
     def await_no_sessions(self):
         wait_until(lambda: not self.source.query("SELECT 1 FROM pg_stat_activity WHERE application_name = 'tusk'"), "the connections to end")
 
+    @pytest.mark.ci
     def test_statements_and_catalogs_answer_as_postgres_fdw_does(self):
         self.source.query("CREATE DATABASE oracle")
         self.source.query(f"""CREATE SCHEMA far; CREATE TABLE far.a (id int PRIMARY KEY, "Odd name" varchar(5)); INSERT INTO far.a VALUES (1, 'x'), (2, NULL);
@@ -173,6 +175,7 @@ class Foreign(unittest.TestCase):
             with self.subTest(line.strip()):
                 self.assertEqual(answer(sessions[user], statement), answer(oracle, statement))
 
+    @pytest.mark.ci
     def test_values_of_every_type_go_both_ways_whatever_the_settings(self):
         columns = ", ".join(f"c{i} {kind}" for i, kind in enumerate(VALUES))
         self.link(f"""CREATE TABLE typed (id int, {columns}); CREATE TABLE typed_back (LIKE typed);
@@ -242,6 +245,7 @@ class Foreign(unittest.TestCase):
         self.assertRegex(self.error("CREATE TABLE uncut (i int)", "INSERT INTO uncut TABLE cut"), "08006|HV000")
         self.assertEqual(self.rows("SELECT count(*) FROM uncut"), ["0"])
 
+    @pytest.mark.ci
     def test_an_insert_is_all_or_nothing(self):
         self.link("CREATE TABLE target (id int PRIMARY KEY, note text NOT NULL DEFAULT 'none'); INSERT INTO target VALUES (25000)", "target")
         for statements, refusal in (
@@ -265,6 +269,7 @@ class Foreign(unittest.TestCase):
         self.assertEqual(session.execute("INSERT INTO target SELECT * FROM target WHERE false").rowcount, 0)
         self.assertEqual(self.source.query("SELECT * FROM target ORDER BY 1"), ["1|a", "2|none", "25000|none", "25001|none"])
 
+    @pytest.mark.ci
     def test_a_server_outside_the_list_is_refused_before_any_connection(self):
         listener = self.enterContext(socket.create_server((UNLISTED, 5432)))
         listener.setblocking(False)
@@ -281,7 +286,7 @@ class Foreign(unittest.TestCase):
         self.assertRaises(BlockingIOError, listener.accept)
 
     def test_no_host_is_allowed_by_default(self):
-        with LocalCluster(nodes=1, subnet="127.0.119") as cluster:
+        with LocalCluster(nodes=1) as cluster:
             cluster.sql(ADMIN, "CREATE EXTENSION postgres_fdw")
             for statement in (f"CREATE SERVER pg {SERVER}", f"CREATE SUBSCRIPTION s CONNECTION '{self.source.connection}' PUBLICATION p"):
                 self.assertRegex(cluster.psql(ADMIN, statement).stderr, "42501.*not among the allowed hosts")
@@ -292,6 +297,7 @@ class Foreign(unittest.TestCase):
             f"CREATE SERVER bare {SERVER}", "CREATE USER MAPPING FOR PUBLIC SERVER bare OPTIONS (user 'writer')",
             "IMPORT FOREIGN SCHEMA public FROM SERVER bare INTO public"))
 
+    @pytest.mark.ci
     def test_passwords_are_shown_nowhere(self):
         session = self.connect()
         texts = []
@@ -340,6 +346,7 @@ class Foreign(unittest.TestCase):
             self.assertIn(part, dump)
         self.assertNotIn("CREATE FOREIGN DATA WRAPPER", dump)
 
+    @pytest.mark.ci
     def test_conditions_are_applied_at_the_source_with_the_same_answers(self):
         self.link("""CREATE TABLE asked AS SELECT i AS id, (i / 4.0)::numeric(9,2) AS price, date '2026-01-01' + i AS day, to_timestamp(i * 3600) AS at,
             md5(i::text)::uuid AS tag, 'n' || i AS name FROM generate_series(0, 99) i; CREATE VIEW divided AS SELECT *, 1 / id AS guard FROM asked;
@@ -415,7 +422,3 @@ class Foreign(unittest.TestCase):
         self.assertEqual(self.rows("SELECT subslotname FROM pg_subscription"), self.source.query(slots))
         self.assertEqual(self.rows("DROP SUBSCRIPTION renamed", "TABLE pg_stat_subscription", "SELECT count(*) FROM followed"), ["2"])
         self.assertEqual(self.source.query(slots), [])
-
-
-if __name__ == "__main__":
-    selection.main()

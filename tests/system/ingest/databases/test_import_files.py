@@ -7,7 +7,7 @@ from uuid import UUID
 
 import fastavro
 import pyarrow.parquet
-import selection
+import pytest
 from imports import APPEND, MERGE, MODIFIED, PostgresImports
 from local_cluster import seeded_random
 from waiting import wait_until
@@ -16,8 +16,6 @@ QUOTED = ("--optionally-enclosed-by", '\\"', "--escaped-by", "\\\\")
 
 
 class DirectoryImports(PostgresImports):
-    subnet = "127.0.111"
-
     @classmethod
     def setUpClass(cls):
         super().setUpClass()
@@ -47,6 +45,7 @@ class DirectoryImports(PostgresImports):
         self.assertEqual(self.lines(f"{home}/part-m-00001"), ["3,c,0.00,1000"])
         self.assertIn("home directory", self.refused("s", "--target-dir", "/user", "--delete-target-dir"))
 
+    @pytest.mark.ci
     def test_delimiters_are_those_of_sqoop(self):
         for flags, expected in [
             (("--optionally-enclosed-by", '\\"', "--null-string", "\\\\N", "--null-non-string", "\\\\N"), '1,"a,b",1.50,1\n2,\\N,\\N,\\N\n'),
@@ -199,7 +198,3 @@ class DirectoryImports(PostgresImports):
                                                                       "4,new,2026-01-05 00:00:00.0", 'c",2026-01-01 00:00:00.0'])
         self.assertIn("cannot be read back", self.refused("merged_text", *MERGE))
         self.assertIn("--append or --merge-key", self.refused("merged_text", *MODIFIED, "--warehouse-dir", "/merged"))
-
-
-if __name__ == "__main__":
-    selection.main()

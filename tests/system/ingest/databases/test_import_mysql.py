@@ -2,7 +2,7 @@
 import subprocess
 from functools import partial
 
-import selection
+import pytest
 from imports import APPEND, MERGE, ImportCase
 from mariadb_server import MariadbServer
 from postgres_server import PASSWORD
@@ -13,8 +13,8 @@ TABLE = "--hive-import"
 
 class MysqlImports(ImportCase):
     server = MariadbServer
-    subnet = "127.0.114"
 
+    @pytest.mark.ci
     def test_values_of_every_type_arrive_equal(self):
         values = [("tinyint(1)", "5", "5"), ("int(5) zerofill", "42", "42"), ("int unsigned", "4294967295", "4294967295"),
                   ("bigint unsigned", "18446744073709551615", "18446744073709551615"), ("bit(64)", "0xFFFFFFFFFFFFFFFE", "18446744073709551614"),
@@ -127,7 +127,3 @@ class MysqlImports(ImportCase):
         self.cluster.tusk(*self.command(*source, "-e", "SELECT id, sum(id) / 4 AS q FROM a WHERE $CONDITIONS GROUP BY id", "--split-by", "a.id", "--target-dir", "/whole/q"))
         self.assertEqual(self.lines("/whole/*/part*"), ["1", "2", "1,0.2500"])
         self.assertRegex(self.refused("a", "--connect", f"{self.source.url}?sslMode=REQUIRED&user=x", "--username", "nobody"), "TLS|denied")
-
-
-if __name__ == "__main__":
-    selection.main()

@@ -5,7 +5,7 @@ Each test stops the readers inside their splits and changes every row at the sou
 import itertools
 from contextlib import contextmanager
 
-import selection
+import pytest
 from imports import PostgresImports
 from waiting import wait_until
 
@@ -14,7 +14,6 @@ WAITING = "FROM pg_stat_activity WHERE wait_event = 'advisory'"
 
 
 class ResumedImports(PostgresImports):
-    subnet = "127.0.152"
     nodes = 3
 
     def setUp(self):
@@ -50,6 +49,7 @@ class ResumedImports(PostgresImports):
         self.assertEqual(sorted(line.split(",")[:2] for line in self.lines(f"/{self.name}/to/*")), sorted([str(i), version] for i in range(1, 20001)))
         self.assertEqual(self.names(f"/{self.name}"), ["to"])
 
+    @pytest.mark.ci
     def test_cut_splits_resume_into_a_table_on_the_same_snapshot(self):
         with self.stopped_import(*self.into_table()):
             for _ in range(2):
@@ -58,6 +58,7 @@ class ResumedImports(PostgresImports):
         self.assert_table_has("old")
         self.assertRegex(self.log.read_text(), r"split 1 resumes on the same snapshot after 7\d\d\d rows")
 
+    @pytest.mark.ci
     def test_only_the_cut_split_is_read_again_into_a_directory(self):
         with self.stopped_import("--target-dir", f"/{self.name}/to", "-z"):
             self.cut(f"{WAITING} AND query LIKE '%IS NULL%'")
@@ -79,6 +80,7 @@ class ResumedImports(PostgresImports):
         self.assert_table_has("new")
         self.assertIn("its rows now come in another order", self.log.read_text())
 
+    @pytest.mark.ci
     def test_the_import_starts_again_when_the_snapshot_is_gone(self):
         with self.stopped_import("--target-dir", f"/{self.name}/to"):
             self.cut("FROM pg_stat_activity WHERE usename = 'writer' AND state = 'idle in transaction'")
@@ -112,7 +114,3 @@ class ResumedImports(PostgresImports):
             self.assertIn("nothing was imported: all four attempts lost a connection", self.cluster.expect("tusk", *command, code=3).stderr)
         self.assert_directory_has("old")
         self.assert_table_has("old")
-
-
-if __name__ == "__main__":
-    selection.main()

@@ -4,12 +4,11 @@ import sqlite3
 import unittest
 from contextlib import closing
 
-import selection
+from free_subnet import free_subnet
 from local_cluster import LocalCluster
 from mariadb_server import MariadbServer
 from postgres_server import PASSWORD
 
-SUBNET = "127.0.177"
 USER = getpass.getuser()
 # The driver delivers a long value in pieces, which end inside characters.
 LONG = "aä€🐘" * 5000
@@ -20,8 +19,8 @@ class Odbc(unittest.TestCase):
 
     @classmethod
     def setUpClass(cls):
-        cls.mariadb = cls.enterClassContext(MariadbServer(f"{SUBNET}.200"))
-        cls.cluster = LocalCluster("--set", "sql.allowed_databases=odbc:lite,odbc:maria", nodes=1, subnet=SUBNET)
+        cls.mariadb = cls.enterClassContext(MariadbServer(f"{free_subnet()}.1"))
+        cls.cluster = LocalCluster("--set", "sql.allowed_databases=odbc:lite,odbc:maria", nodes=1)
         sources, cls.file = cls.cluster.scratch / "odbc.ini", cls.cluster.scratch / "lite.db"
         sources.write_text(f"[lite]\nDriver=SQLite3\nDatabase={cls.file}\n[maria]\nDriver=MariaDB Unicode\nServer={cls.mariadb.host}\nDatabase=shop\n"
                            f"Port=3306\nUID=writer\nPWD={PASSWORD}\n")
@@ -67,7 +66,3 @@ class Odbc(unittest.TestCase):
                 self.sqlite(f"CREATE TABLE odd{number} (id integer PRIMARY KEY, v {kind}); INSERT INTO odd{number} VALUES (1, {value})")
                 self.cluster.refused(*self.command("lite", f"odd{number}"))
                 self.assertEqual(self.imported("lite", f"odd{number}", "--map-column-hive", "v=text"), ["1|" + value.strip("'")])
-
-
-if __name__ == "__main__":
-    selection.main()

@@ -7,13 +7,13 @@ import unittest
 from contextlib import contextmanager
 from pathlib import Path
 
-import selection
+import pytest
+from free_subnet import free_subnet
 from local_cluster import LocalCluster, seeded_random
 from mariadb_server import MariadbServer
 from postgres_server import PASSWORD, PostgresServer
 from waiting import wait_until
 
-SUBNET = "127.0.172"
 USER = getpass.getuser()
 MANUAL = (Path(__file__).parents[4] / "docs/databases/polling.md").read_text()
 TRIGGERS = re.findall(r"```sql\n(CREATE TABLE orders_changes.*?)```", MANUAL, re.DOTALL)
@@ -22,9 +22,9 @@ TRIGGERS = re.findall(r"```sql\n(CREATE TABLE orders_changes.*?)```", MANUAL, re
 class Polling(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.postgres = cls.enterClassContext(PostgresServer(f"{SUBNET}.200"))
-        cls.mariadb = cls.enterClassContext(MariadbServer(f"{SUBNET}.201"))
-        cluster = LocalCluster("--set", f"sql.allowed_databases={SUBNET}.200,{SUBNET}.201,odbc:shop", nodes=1, subnet=SUBNET)
+        cls.postgres = cls.enterClassContext(PostgresServer(f"{free_subnet()}.1"))
+        cls.mariadb = cls.enterClassContext(MariadbServer(f"{free_subnet()}.1"))
+        cluster = LocalCluster("--set", f"sql.allowed_databases={cls.postgres.host},{cls.mariadb.host},odbc:shop", nodes=1)
         sources = cluster.scratch / "odbc.ini"
         sources.write_text(f"[shop]\nDriver = PostgreSQL Unicode\nServername = {cls.postgres.host}\nDatabase = postgres\n")
         cluster.env["ODBCINI"] = str(sources)
@@ -54,6 +54,7 @@ class Polling(unittest.TestCase):
             yield
             session.communicate("COMMIT;")
 
+    @pytest.mark.ci
     def test_a_row_that_commits_after_a_newer_one_arrives(self):
         for table, column in (("stamped", "timestamptz DEFAULT now()"), ("numbered", "bigserial")):
             with self.subTest(table):
@@ -204,7 +205,3 @@ class Polling(unittest.TestCase):
         self.postgres.query("UPDATE priced SET price = 2")
         self.cluster.sql(USER, f"ALTER SUBSCRIPTION {name} REFRESH PUBLICATION")
         self.await_equal(self.postgres, "SELECT * FROM priced ORDER BY id")
-
-
-if __name__ == "__main__":
-    selection.main()

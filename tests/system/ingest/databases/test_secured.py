@@ -2,12 +2,12 @@
 import getpass
 import unittest
 
-import selection
+import pytest
+from free_subnet import free_subnet
 from local_cluster import LocalCluster
 from postgres_server import PASSWORD, PostgresServer
 from waiting import wait_until
 
-SUBNET = "127.0.176"
 ADMIN = getpass.getuser()
 STORE = "/user/tusk/warehouse/.databases"
 DENIED = "(?i)permission denied"
@@ -16,8 +16,8 @@ DENIED = "(?i)permission denied"
 class Secured(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.source = cls.enterClassContext(PostgresServer(f"{SUBNET}.200"))
-        cls.cluster = cls.enterClassContext(LocalCluster("--secure", "--set", f"sql.allowed_databases={cls.source.host}", nodes=1, subnet=SUBNET))
+        cls.source = cls.enterClassContext(PostgresServer(f"{free_subnet()}.1"))
+        cls.cluster = cls.enterClassContext(LocalCluster("--secure", "--set", f"sql.allowed_databases={cls.source.host}", nodes=1))
         cls.source.query("""GRANT pg_read_all_data, pg_write_all_data TO writer; CREATE TABLE items (id int PRIMARY KEY, v text);
             INSERT INTO items VALUES (1, 'a'), (2, 'b')""")
         cls.cluster.tusk("dfs", "-mkdir", "-p", "/user/ann")
@@ -37,6 +37,7 @@ class Secured(unittest.TestCase):
         self.assertNotIn(PASSWORD, self.cluster.sql(user, "TABLE pg_user_mappings", "TABLE pg_subscription", "TABLE pg_stat_subscription", "TABLE pg_stat_activity"))
         self.assertEqual([log.name for log in self.cluster.directory.rglob("logs/**/*.log") if PASSWORD in log.read_text(errors="replace")], [])
 
+    @pytest.mark.ci
     def test_foreign_tables_need_privileges(self):
         self.source.query("CREATE TABLE far (LIKE items); INSERT INTO far TABLE items")
         self.cluster.sql(ADMIN, "CREATE EXTENSION postgres_fdw",
@@ -90,7 +91,3 @@ class Secured(unittest.TestCase):
                       (*export, "--export-dir", "/user/ann/items"), ("verify", *self.login, "--table", "items")):
             self.assertRegex(self.cluster.refused(*words, user="bob"), DENIED)
         self.assertEqual((self.source.query("SELECT count(*) FROM back"), self.cluster.sql("ann", "SELECT count(*) FROM items")), (["4"], "2"))
-
-
-if __name__ == "__main__":
-    selection.main()

@@ -7,14 +7,14 @@ import subprocess
 import threading
 import unittest
 
-import selection
+from free_subnet import free_subnet
 from local_cluster import LocalCluster
 from mariadb_server import IS_MYSQL, MariadbServer
 from postgres_server import NOBODY, PASSWORD, PostgresServer
 from waiting import wait_until
 
-SUBNET = "127.0.175"
-POSTGRES, MARIADB, PLAIN_POSTGRES, PLAIN_MARIADB, RELAY = (f"{SUBNET}.{number}" for number in range(200, 205))
+DATABASES = free_subnet()
+POSTGRES, MARIADB, PLAIN_POSTGRES, PLAIN_MARIADB, RELAY = (f"{DATABASES}.{number}" for number in range(200, 205))
 USER = getpass.getuser()
 
 
@@ -27,7 +27,7 @@ def certificate(folder, name, *flags):
 class Tls(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.cluster = LocalCluster("--set", f"sql.allowed_databases={POSTGRES},{MARIADB},{PLAIN_POSTGRES},{PLAIN_MARIADB},{RELAY}", nodes=1, subnet=SUBNET)
+        cls.cluster = LocalCluster("--set", f"sql.allowed_databases={POSTGRES},{MARIADB},{PLAIN_POSTGRES},{PLAIN_MARIADB},{RELAY}", nodes=1)
         home = cls.cluster.scratch
         cls.authority, cls.stranger = certificate(home, "authority"), certificate(home, "stranger")
         signed = ("-CA", "authority.pem", "-CAkey", "authority.key", "-addext", "basicConstraints=CA:FALSE")
@@ -157,7 +157,3 @@ class Tls(unittest.TestCase):
                 if server is self.postgres:
                     self.assertEqual(server.query("SELECT DISTINCT ssl FROM pg_stat_ssl JOIN pg_stat_activity USING (pid) WHERE usename = 'writer'"), ["t"])
                 self.cluster.sql(USER, f"DROP SUBSCRIPTION {wrapper}")
-
-
-if __name__ == "__main__":
-    selection.main()

@@ -3,22 +3,22 @@ import getpass
 import subprocess
 import unittest
 
-import selection
+import pytest
+from free_subnet import free_subnet
 from local_cluster import LocalCluster
 from mariadb_server import MariadbServer
 from postgres_server import PASSWORD, PostgresServer
 from waiting import wait_until
 
-SUBNET = "127.0.171"
 USER = getpass.getuser()
 
 
 class Verify(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.postgres = cls.enterClassContext(PostgresServer(f"{SUBNET}.200"))
-        cls.mariadb = cls.enterClassContext(MariadbServer(f"{SUBNET}.201"))
-        cls.cluster = cls.enterClassContext(LocalCluster("--set", f"sql.allowed_databases={SUBNET}.200,{SUBNET}.201", nodes=1, subnet=SUBNET))
+        cls.postgres = cls.enterClassContext(PostgresServer(f"{free_subnet()}.1"))
+        cls.mariadb = cls.enterClassContext(MariadbServer(f"{free_subnet()}.1"))
+        cls.cluster = cls.enterClassContext(LocalCluster("--set", f"sql.allowed_databases={cls.postgres.host},{cls.mariadb.host}", nodes=1))
         cls.postgres.query("GRANT pg_read_all_data TO writer")
 
     def flags(self, server, table):
@@ -41,6 +41,7 @@ class Verify(unittest.TestCase):
         self.addCleanup(process.kill)
         return process
 
+    @pytest.mark.ci
     def test_differing_missing_and_extra_keys_are_named(self):
         self.postgres.query("""CREATE TABLE "Orders" ("Id" int PRIMARY KEY, price numeric(10,2), note text);
             INSERT INTO "Orders" SELECT i, i, 'n' FROM generate_series(1, 20000) i""")
@@ -126,7 +127,3 @@ class Verify(unittest.TestCase):
         self.mariadb.query("SET sql_log_bin = 0; UPDATE accounts SET balance = 5 WHERE id = 42", "bank")
         self.assertEqual(self.verify("--subscription", "bank", code=4)[1:], ["  different (id)=(42): balance is 5 in the source and 0 in the copy"])
         self.assertIsNone(load.poll())
-
-
-if __name__ == "__main__":
-    selection.main()

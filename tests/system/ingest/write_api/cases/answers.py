@@ -4,10 +4,13 @@ from dataclasses import dataclass
 from typing import Any
 
 import grpc
-from checks import expect
 from google.cloud.bigquery_storage_v1 import types
 from google.rpc import code_pb2, error_details_pb2, status_pb2
 from write_api import storage_code
+
+
+def expect(what: str, found: object, expected: object) -> None:
+    assert found == expected, f"{what}: found {found!r}, expected {expected!r}"
 
 
 @dataclass

@@ -4,9 +4,9 @@ from __future__ import annotations
 import itertools
 from contextlib import ExitStack
 
-import servers
-from checks import expect
-from daemons import Server
+import sql_servers
+from answers import expect
+from ingest_server import Server
 from local_cluster import LocalCluster
 from shapes import Row, Shape
 from write_api import Client, Connection, Metadata, plain_channel, table_path
@@ -38,14 +38,14 @@ class Site(ExitStack):
         self.client = self.new_client(self.server)
         return self.server
 
-    def ask(self, statement: str, user: str = servers.USER) -> servers.Answer:
+    def ask(self, statement: str, user: str = sql_servers.USER) -> sql_servers.Answer:
         if user not in self.sessions:
-            self.sessions[user] = servers.Server("tusk", f"{self.cluster.subnet}.254", 5432).connect(user)
+            self.sessions[user] = sql_servers.Server("tusk", f"{self.cluster.subnet}.254", 5432).connect(user)
             self.callback(self.sessions[user].close)
             self.sessions[user].ask("SET statement_timeout = '60s'")
         return self.sessions[user].ask(statement)
 
-    def sql(self, statement: str, user: str = servers.USER) -> list[tuple[str | None, ...]]:
+    def sql(self, statement: str, user: str = sql_servers.USER) -> list[tuple[str | None, ...]]:
         """Its rows, as texts."""
         answer = self.ask(statement, user)
         assert not answer.sqlstate, f"{statement}: {answer.sqlstate} {answer.message}"

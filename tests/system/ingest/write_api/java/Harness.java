@@ -14,10 +14,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.logging.LogManager;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** What the samples stand on: a client of the local server, SQL, and the lines that tests/system/ingest/write_api/cases/main.py reads. */
+/** What the samples stand on: a client of the local server, SQL, and the lines that ../cases/test_ingest_samples.py reads. */
 class Harness {
   interface Check {
     void run() throws Exception;
@@ -39,7 +38,6 @@ class Harness {
 
   /** A check that fails does not stop those after it. */
   static void check(String sentence, Check check) {
-    if (!Pattern.compile(System.getenv("ONLY")).matcher("java: " + sentence).find()) return;
     try {
       if (client == null) connect();
       check.run();

@@ -1,4 +1,4 @@
-<!-- What tests/system/ingest/write_api/run fetches: Google's library for the Storage Write API, in the version that its bill of materials names, and pgjdbc. -->
+<!-- What ../cases/test_ingest_samples.py fetches: Google's library for the Storage Write API, in the version that its bill of materials names, and pgjdbc. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>tusk</groupId>

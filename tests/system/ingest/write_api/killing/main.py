@@ -1,17 +1,17 @@
 """What tests/system/ingest/write_api/kills runs: a cluster, the server, writers, a reader, and who kills."""
 import argparse
+import getpass
 import secrets
 import sys
 import time
 from contextlib import closing
 from pathlib import Path
 
-from daemons import Server
 from findings import Run
+from ingest_server import Server
 from local_cluster import LocalCluster, set_flags
 from producer import TABLE
 from producers import Producers
-from servers import USER
 from session import Session
 from strikes import PATIENCE, Strikes
 from watcher import Watcher
@@ -22,7 +22,7 @@ SERVER_SETTINGS = {"ingest.move_interval": "300ms"}
 
 
 def torment(run: Run, server: Server, folder: Path, seed: int, kills: int) -> None:
-    session = Session(run, server.cluster.sql_address()[0], USER)
+    session = Session(run, server.cluster.sql_address()[0], getpass.getuser())
     session.connect().execute(f"CREATE TABLE {TABLE} (writer integer NOT NULL, n bigint NOT NULL, note text)")
     producers = Producers(run, server.address, folder, seed)
     watcher, strikes, begin = Watcher(run, session, producers, seed), Strikes(run, server, producers, seed), time.monotonic()
@@ -58,14 +58,12 @@ def main() -> int:
     parser = argparse.ArgumentParser(prog="tests/system/ingest/write_api/kills")
     parser.add_argument("--kills", type=int, default=40, help="go on until so many processes were killed")
     parser.add_argument("--seed", type=int, default=0, help="0: random, printed")
-    parser.add_argument("--subnet", default="127.0.85")
-    parser.add_argument("--bin", type=Path, default=Path("build/release/bin"))
     options = parser.parse_args()
     seed = options.seed or secrets.randbelow(1_000_000_000) + 1
     print(f"seed {seed}", flush=True)
 
     run = Run()
-    cluster = LocalCluster(*set_flags(CLUSTER_SETTINGS), subnet=options.subnet, binaries=options.bin)
+    cluster = LocalCluster(*set_flags(CLUSTER_SETTINGS))
     with closing(cluster):
         try:
             cluster.start()

@@ -7,8 +7,8 @@ import time
 from collections.abc import Callable
 from datetime import UTC, datetime
 
-from daemons import Server
 from findings import Run
+from ingest_server import Server
 from killer import all_workers
 from producer import HABITS
 from producers import Producers

@@ -1,4 +1,4 @@
-// What the samples stand on: a client of the local server, SQL, and the lines that tests/system/ingest/write_api/cases/main.py reads.
+// What the samples stand on: a client of the local server, SQL, and the lines that ../cases/test_ingest_samples.py reads.
 'use strict';
 const { once } = require('events');
 const { managedwriter } = require('@google-cloud/bigquery-storage');
@@ -40,7 +40,6 @@ class Site {
 
 // A check that fails does not stop those after it.
 async function check(sentence, run) {
-  if (!new RegExp(process.env.ONLY).test(`node: ${sentence}`)) return;
   const site = new Site();
   let timer;
   try {

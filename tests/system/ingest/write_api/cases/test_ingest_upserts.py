@@ -2,12 +2,11 @@
 from typing import Any
 
 import pyarrow as pa
-from answers import accepted, bad_rows
-from arrow_rows import request
-from checks import expect
+import pytest
+from answers import accepted, bad_rows, expect
 from place import Site, Table
-from register import case_for
 from shapes import Shape
+from test_ingest_arrow_rows import request
 
 CHANGES = Shape(n="int64", note="string", _CHANGE_TYPE="string")
 ARROW_CHANGES = pa.schema([("n", pa.int64()), ("note", pa.string()), ("_CHANGE_TYPE", pa.string())])
@@ -28,8 +27,8 @@ def send(table: Table, encoding: str, changes: list[Change], stream: str = "") -
     return connection.ask(request(pa.RecordBatch.from_pylist(records, ARROW_CHANGES), stream or table.default))
 
 
-@case_for("protobuf", "Arrow")
-def upserts_and_deletes_apply_in_their_order(site: Site, encoding: str) -> None:
+@pytest.mark.parametrize("encoding", ["protobuf", "Arrow"])
+def test_upserts_and_deletes_apply_in_their_order(site: Site, encoding: str) -> None:
     table = keyed_table(site)
     accepted(send(table, encoding, [(1, "new", "UPSERT"), (2, None, "DELETE"), (4, "first", None), (4, "second", "UPSERT"),
                                     (5, "gone", "UPSERT"), (5, None, "DELETE"), (6, None, "DELETE"), (6, "back", "INSERT")]))
@@ -38,8 +37,8 @@ def upserts_and_deletes_apply_in_their_order(site: Site, encoding: str) -> None:
     expect("rows", table.select("*"), [("1", "new"), ("2", "again"), ("3", "old"), ("6", "back")])
 
 
-@case_for("protobuf", "Arrow")
-def upserts_of_a_pending_stream_apply_at_its_commit(site: Site, encoding: str) -> None:
+@pytest.mark.parametrize("encoding", ["protobuf", "Arrow"])
+def test_upserts_of_a_pending_stream_apply_at_its_commit(site: Site, encoding: str) -> None:
     table = keyed_table(site)
     stream = table.stream("PENDING")
     assert not send(table, encoding, [(1, "pending", "UPSERT"), (3, None, "DELETE")], stream).HasField("error")
@@ -49,16 +48,16 @@ def upserts_of_a_pending_stream_apply_at_its_commit(site: Site, encoding: str) -
     expect("rows", table.select("*"), [("1", "pending"), ("2", "old")])
 
 
-@case_for("protobuf", "Arrow")
-def a_bad_change_keeps_its_request_out(site: Site, encoding: str) -> None:
+@pytest.mark.parametrize("encoding", ["protobuf", "Arrow"])
+def test_a_bad_change_keeps_its_request_out(site: Site, encoding: str) -> None:
     table = keyed_table(site)
     bad_rows(send(table, encoding, [(1, None, "DELETE"), (2, "new", "MERGE")]), [1], "UPSERT, DELETE")
     bad_rows(send(table, encoding, [(None, None, "DELETE"), (1, None, "DELETE"), (2, None, "UPSERT")]), [0, 2], "REQUIRED")
     table.has([1, 2, 3])
 
 
-@case_for("protobuf", "Arrow")
-def a_table_without_a_key_refuses_changes(site: Site, encoding: str) -> None:
+@pytest.mark.parametrize("encoding", ["protobuf", "Arrow"])
+def test_a_table_without_a_key_refuses_changes(site: Site, encoding: str) -> None:
     table = site.table()
     assert "_CHANGE_TYPE" in str(send(table, encoding, [(1, "new", "UPSERT")]).error)
     table.has([])

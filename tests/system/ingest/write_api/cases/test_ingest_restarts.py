@@ -4,11 +4,18 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 
 import grpc
-from answers import accepted, committed, fails, not_committed, refusal_of_call, refused
-from checks import expect
-from commits import pending
+import pytest
+from answers import (
+    accepted,
+    committed,
+    expect,
+    fails,
+    not_committed,
+    refusal_of_call,
+    refused,
+)
 from place import NUMBERED, Site, rows
-from register import case, case_for
+from test_ingest_commits import pending
 from waiting import wait_until
 from write_api import KINDS, Client
 
@@ -24,8 +31,8 @@ def append_until_taken(client: Client, stream: str, n: int) -> None:
     wait_until(taken, f"row {n} is taken")
 
 
-@case_for("SIGKILL", "SIGTERM")
-def every_stream_is_as_it_was_after(site: Site, end: str) -> None:
+@pytest.mark.parametrize("end", ["SIGKILL", "SIGTERM"])
+def test_every_stream_is_as_it_was_after(site: Site, end: str) -> None:
     table = site.table()
     streams = {kind: table.open(kind) for kind in KINDS}
     for number, (_, connection) in enumerate(streams.values()):
@@ -48,8 +55,7 @@ def every_stream_is_as_it_was_after(site: Site, end: str) -> None:
     table.has([*range(4), *range(10, 14), *range(20, 24), 30, 40])
 
 
-@case
-def rows_are_read_and_changed_while_the_server_is_dead(site: Site) -> None:
+def test_rows_are_read_and_changed_while_the_server_is_dead(site: Site) -> None:
     server, table = site.own_server({"ingest.move_interval": "1h"}), site.table()
     stream, connection = table.open("COMMITTED")
     accepted(connection.append(rows(0, 3), 0), 0)
@@ -63,8 +69,7 @@ def rows_are_read_and_changed_while_the_server_is_dead(site: Site) -> None:
     table.has([0, 2, 3, 10, 11])
 
 
-@case
-def a_commit_during_which_the_server_is_killed_is_whole_or_nothing(site: Site) -> None:
+def test_a_commit_during_which_the_server_is_killed_is_whole_or_nothing(site: Site) -> None:
     table = site.table()
     for turn, delay in enumerate((0, 0.0005, 0.001, 0.002, 0.004)):  # moments to aim at, not waits: every outcome is checked
         streams = [pending(table, 6 * turn + 2 * number, 2) for number in range(3)]
@@ -87,8 +92,7 @@ def a_commit_during_which_the_server_is_killed_is_whole_or_nothing(site: Site) -
         table.has(range(6 * turn + 6))
 
 
-@case
-def a_second_server_takes_a_table_over_and_the_first_takes_it_back(site: Site) -> None:
+def test_a_second_server_takes_a_table_over_and_the_first_takes_it_back(site: Site) -> None:
     table, first = site.table(), site.client
     stream, connection = table.open("COMMITTED")
     accepted(connection.append(rows(0), 0), 0)
@@ -103,8 +107,7 @@ def a_second_server_takes_a_table_over_and_the_first_takes_it_back(site: Site) -
     table.has(range(6))
 
 
-@case
-def two_servers_that_contend_for_a_table_lose_no_row(site: Site) -> None:
+def test_two_servers_that_contend_for_a_table_lose_no_row(site: Site) -> None:
     table, first = site.table(), site.client
     site.own_server()
 
@@ -117,8 +120,7 @@ def two_servers_that_contend_for_a_table_lose_no_row(site: Site) -> None:
     table.has(sorted([*range(10)] * 2))
 
 
-@case
-def without_datanodes_the_call_ends_as_unavailable_and_the_stream_goes_on_later(site: Site) -> None:
+def test_without_datanodes_the_call_ends_as_unavailable_and_the_stream_goes_on_later(site: Site) -> None:
     site.own_server({"dfs.client_timeout": "3s"})
     table = site.table()
     stream, connection = table.open("COMMITTED")
@@ -134,8 +136,8 @@ def without_datanodes_the_call_ends_as_unavailable_and_the_stream_goes_on_later(
     table.has(range(2))
 
 
-@case_for("the NameNode", "all DataNodes")
-def a_select_lacks_no_acknowledged_row_during_a_restart_of(site: Site, victims: str) -> None:
+@pytest.mark.parametrize("victims", ["the NameNode", "all DataNodes"])
+def test_a_select_lacks_no_acknowledged_row_during_a_restart_of(site: Site, victims: str) -> None:
     """Only the DataNodes know how long a file is that is being written. The SELECT may wait for them or fail."""
     site.own_server({"ingest.move_interval": "1h"})
     table = site.table()
@@ -153,8 +155,7 @@ def a_select_lacks_no_acknowledged_row_during_a_restart_of(site: Site, victims: 
             expect("rows", asked.result().rows, [(str(n + 2),)])
 
 
-@case
-def without_the_namenode_a_table_is_unavailable_and_not_unknown(site: Site) -> None:
+def test_without_the_namenode_a_table_is_unavailable_and_not_unknown(site: Site) -> None:
     site.own_server({"dfs.client_timeout": "3s"})
     table = site.table()
     try:

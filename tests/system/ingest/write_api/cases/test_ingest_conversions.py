@@ -1,12 +1,12 @@
 """Which types of fields go into which columns, and where their values end."""
-import functools
 import math
 
-from answers import accepted, bad_rows, refused
-from checks import expect
+import pytest
+from answers import accepted, bad_rows, expect, refused
 from place import Site
-from register import add, case_for
 from shapes import Shape
+
+pytestmark = pytest.mark.ci
 
 INT32, INT64, UINT32, UINT64 = 2**31 - 1, 2**63 - 1, 2**32 - 1, 2**64 - 1
 FIRST_DAY, LAST_DAY = -719162, 2932896
@@ -128,7 +128,8 @@ def as_field(kind: str, value: object) -> object:
     return {"value": value} if kind.endswith("Value") else value
 
 
-def convert(column: str, site: Site) -> None:
+@pytest.mark.parametrize("column", CONVERSIONS)
+def test_a_column_takes_the_values_of_its_types_of_fields_up_to_its_limits(site: Site, column: str) -> None:
     """All types of fields, one after the other, on one connection; a row without the field is NULL."""
     table = site.table(f"n bigint, payload {column}")
     connection, expected, wrong = table.connect(), {}, []
@@ -150,12 +151,8 @@ def convert(column: str, site: Site) -> None:
     assert not wrong, "; ".join(wrong)
 
 
-for one in CONVERSIONS:
-    add(__name__, f"a column of {one} takes the values of its types of fields up to its limits", functools.partial(convert, one))
-
-
-@case_for("bigint from double", "date from double", "boolean from bytes", "timestamptz from bool", "bigint from Timestamp", "json from int64")
-def a_field_of_a_type_that_does_not_fit_is_refused_by_name(site: Site, pair: str) -> None:
+@pytest.mark.parametrize("pair", ["bigint from double", "date from double", "boolean from bytes", "timestamptz from bool", "bigint from Timestamp", "json from int64"])
+def test_a_field_of_a_type_that_does_not_fit_is_refused_by_name(site: Site, pair: str) -> None:
     column, kind = pair.split(" from ")
     table = site.table(f"n bigint, payload {column}")
     refused(table.connect(shape=Shape(n="int64", payload=kind)).append([{"n": 0}]), "INVALID_ARGUMENT", None, "payload")

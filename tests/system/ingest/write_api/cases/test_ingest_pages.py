@@ -4,7 +4,6 @@ import re
 
 from answers import accepted, bad_rows
 from place import BAD, Site, rows
-from register import case
 
 
 def total(metrics: str, word: str) -> float:
@@ -14,8 +13,7 @@ def total(metrics: str, word: str) -> float:
     return sum(map(float, values))
 
 
-@case
-def metrics_count_what_came_and_the_pages_name_the_table(site: Site) -> None:
+def test_metrics_count_what_came_and_the_pages_name_the_table(site: Site) -> None:
     server = site.own_server()
     table, lenient = site.table(), site.table(more="WITH (dead_letters = true)")
     connection = table.connect()

@@ -4,7 +4,8 @@ from collections.abc import Iterable
 from typing import Any
 
 import pyarrow as pa
-from checks import expect
+import pytest
+from answers import expect
 from google.api_core import exceptions
 from google.cloud.bigquery_storage_v1 import BigQueryWriteClient, types
 from google.cloud.bigquery_storage_v1.services.big_query_write.transports import (
@@ -12,10 +13,11 @@ from google.cloud.bigquery_storage_v1.services.big_query_write.transports import
 )
 from google.cloud.bigquery_storage_v1.writer import AppendRowsStream
 from place import BAD, NUMBERED, Site, rows
-from register import case
 from shapes import Repeated, Row, Shape
 from waiting import wait_until
 from write_api import DEADLINE, plain_channel
+
+pytestmark = pytest.mark.ci
 
 
 def library(site: Site) -> BigQueryWriteClient:
@@ -45,8 +47,7 @@ def error_of(future: Any, kind: type[Exception]) -> Any:
     return error
 
 
-@case
-def rows_of_the_default_stream_are_read_at_once(site: Site) -> None:
+def test_rows_of_the_default_stream_are_read_at_once(site: Site) -> None:
     table = site.table()
     writer = Writer(site, library(site), table.default)
     for future in [writer.append(rows(first, 10)) for first in range(0, 100, 10)]:
@@ -54,8 +55,7 @@ def rows_of_the_default_stream_are_read_at_once(site: Site) -> None:
     table.has(range(100))
 
 
-@case
-def offsets_give_each_row_once(site: Site) -> None:
+def test_offsets_give_each_row_once(site: Site) -> None:
     table, client = site.table(), library(site)
     stream = create(client, table.name, "COMMITTED")
     writer = Writer(site, client, stream)
@@ -68,8 +68,7 @@ def offsets_give_each_row_once(site: Site) -> None:
     table.has(range(5))
 
 
-@case
-def pending_streams_with_rows_of_many_types_are_committed_together(site: Site) -> None:
+def test_pending_streams_with_rows_of_many_types_are_committed_together(site: Site) -> None:
     table = site.table("n bigint, good boolean, raw bytea, share double precision, day date, changed timestamp, place text, price numeric(10,2), clock time, "
                        "seen timestamptz, sizes bigint[]")
     shape = Shape(n="int64", good="bool", raw="bytes", share="double", day="int32", changed="string", place="string", price="string", clock="string",
@@ -88,8 +87,7 @@ def pending_streams_with_rows_of_many_types_are_committed_together(site: Site) -
     expect("rows", table.select("*"), [("0", *texts), ("1", *texts)])
 
 
-@case
-def a_buffered_stream_shows_what_is_flushed(site: Site) -> None:
+def test_a_buffered_stream_shows_what_is_flushed(site: Site) -> None:
     table, client = site.table(), library(site)
     stream = create(client, table.name, "BUFFERED")
     Writer(site, client, stream).append(rows(0, 5), 0).result(DEADLINE)
@@ -97,8 +95,7 @@ def a_buffered_stream_shows_what_is_flushed(site: Site) -> None:
     table.has(range(3))
 
 
-@case
-def a_writer_is_told_of_a_new_column_and_a_new_writer_fills_it(site: Site) -> None:
+def test_a_writer_is_told_of_a_new_column_and_a_new_writer_fills_it(site: Site) -> None:
     table, client, counter = site.table(), library(site), itertools.count(1)
     writer = Writer(site, client, table.default)
     writer.append(rows(0)).result(DEADLINE)
@@ -109,8 +106,7 @@ def a_writer_is_told_of_a_new_column_and_a_new_writer_fills_it(site: Site) -> No
     expect("sizes", table.select("size"), [(None,)] * last + [("7",)])
 
 
-@case
-def a_table_of_pyarrow_is_written_as_arrow_rows(site: Site) -> None:
+def test_a_table_of_pyarrow_is_written_as_arrow_rows(site: Site) -> None:
     table, data = site.table(), pa.table({"n": list(range(1000)), "note": ["row", None] * 500})
     template = types.AppendRowsRequest(write_stream=table.default)
     template.arrow_rows.writer_schema.serialized_schema = data.schema.serialize().to_pybytes()

@@ -1,16 +1,17 @@
 """Rows that do not fit their table."""
 import time
 
-from answers import accepted, bad_rows, refused
-from checks import expect
+import pytest
+from answers import accepted, bad_rows, expect, refused
 from place import BAD, NUMBERED, Site, rows
-from register import case, case_for
 from shapes import Shape
 from write_api import KINDS
 
+pytestmark = pytest.mark.ci
 
-@case_for("default", *KINDS)
-def one_bad_row_keeps_the_whole_request_out(site: Site, kind: str) -> None:
+
+@pytest.mark.parametrize("kind", ["default", *KINDS])
+def test_one_bad_row_keeps_the_whole_request_out(site: Site, kind: str) -> None:
     table, offset = site.table(), None if kind == "default" else 0
     stream, connection = table.open(kind)
     bad_rows(connection.append([*rows(7), BAD, BAD], offset), [1, 2])
@@ -20,13 +21,11 @@ def one_bad_row_keeps_the_whole_request_out(site: Site, kind: str) -> None:
     table.has([0])
 
 
-@case
-def the_text_names_column_and_type_and_limit_and_what_came(site: Site) -> None:
+def test_the_text_names_column_and_type_and_limit_and_what_came(site: Site) -> None:
     bad_rows(site.table().connect().append([{"n": 0, "note": "x" * 23}]), [0], "note", "STRING(10)", "23")
 
 
-@case
-def requests_under_way_behind_a_bad_one_fail_and_all_can_be_sent_again(site: Site) -> None:
+def test_requests_under_way_behind_a_bad_one_fail_and_all_can_be_sent_again(site: Site) -> None:
     table = site.table()
     connection = table.connect("COMMITTED")
     connection.send([*rows(0, 4), BAD, *rows(5, 5)], 0)
@@ -42,8 +41,7 @@ def requests_under_way_behind_a_bad_one_fail_and_all_can_be_sent_again(site: Sit
     table.has(range(30))
 
 
-@case
-def a_required_column_needs_a_value(site: Site) -> None:
+def test_a_required_column_needs_a_value(site: Site) -> None:
     table = site.table("n bigint, owner text NOT NULL")
     bad_rows(table.connect(shape=Shape(n="int64", owner="string")).append([{"n": 0, "owner": ""}, {"n": 1}]), [1], "owner")
     reply = table.connect(shape=Shape(n="int64")).append([{"n": 2}])
@@ -52,8 +50,7 @@ def a_required_column_needs_a_value(site: Site) -> None:
     table.has([])
 
 
-@case
-def a_failed_check_is_an_error_of_its_row(site: Site) -> None:
+def test_a_failed_check_is_an_error_of_its_row(site: Site) -> None:
     table = site.table("n bigint CONSTRAINT not_negative CHECK (n >= 0), note varchar(10), CHECK (note <> 'no')")
     connection = table.connect()
     bad_rows(connection.append([{"n": 0}, {"n": -1}, {"n": 1}]), [1], "not_negative")
@@ -62,15 +59,13 @@ def a_failed_check_is_an_error_of_its_row(site: Site) -> None:
     table.has([0])
 
 
-@case
-def a_check_that_cannot_be_worked_out_for_a_row_is_an_error_of_that_row(site: Site) -> None:
+def test_a_check_that_cannot_be_worked_out_for_a_row_is_an_error_of_that_row(site: Site) -> None:
     table = site.table("n bigint, note text CHECK (note::integer > 0)")
     bad_rows(table.connect().append([{"n": 0, "note": "1"}, {"n": 1, "note": "one"}, {"n": 2, "note": "2"}]), [1])
     table.has([])
 
 
-@case
-def a_field_that_the_table_has_not_is_named(site: Site) -> None:
+def test_a_field_that_the_table_has_not_is_named(site: Site) -> None:
     table = site.table()
     connection = table.connect("COMMITTED", Shape(n="int64", surplus="string"))
     for _ in range(2):
@@ -80,16 +75,14 @@ def a_field_that_the_table_has_not_is_named(site: Site) -> None:
     table.has([0])
 
 
-@case
-def bytes_that_are_no_message_or_no_utf8_are_errors_of_their_rows(site: Site) -> None:
+def test_bytes_that_are_no_message_or_no_utf8_are_errors_of_their_rows(site: Site) -> None:
     table = site.table()
     wrong = [b"\x08", b"\x08\x01\x12\x05ab", b"\x08" + b"\xff" * 11, b"\x08\x01\x12\xff\xff\xff\xff\x0f", b"\x08\x01\x0f", b"\x08\x01\x12\x02\xc3\x28"]
     bad_rows(table.connect().append([*rows(0), *wrong]), list(range(1, len(wrong) + 1)))
     table.has([])
 
 
-@case
-def the_reply_to_very_many_bad_rows_stays_small(site: Site) -> None:
+def test_the_reply_to_very_many_bad_rows_stays_small(site: Site) -> None:
     """Go's client takes 10 MB, others 4 unless they are told otherwise."""
     connection = site.table().connect()
     reply = connection.append([NUMBERED.encode(BAD)] * 200_000)
@@ -100,8 +93,8 @@ def the_reply_to_very_many_bad_rows_stays_small(site: Site) -> None:
     assert reply.ByteSize() < 10_000, f"{reply.ByteSize()} bytes"
 
 
-@case_for("date", "timestamptz")
-def a_table_divided_by_time_refuses_a_clock_of_1970_and_the_far_future(site: Site, column: str) -> None:
+@pytest.mark.parametrize("column", ["date", "timestamptz"])
+def test_a_table_divided_by_time_refuses_a_clock_of_1970_and_the_far_future(site: Site, column: str) -> None:
     table = site.table(f"n bigint, moment {column}", "PARTITION BY LIST (moment)")
     connection, today, unit = table.connect(shape=Shape(n="int64", moment="int64")), int(time.time()) // 86400, 1 if column == "date" else 86400 * 10**6
     good, bad = [today, today - 5 * 365 + 3, today + 362], [0, today - 5 * 366 - 3, today + 369]

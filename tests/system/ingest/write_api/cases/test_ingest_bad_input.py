@@ -1,15 +1,13 @@
 """Requests that make no sense, and tables that go away or take no rows."""
 import grpc
-from answers import accepted, fails, refusal_of_call, refused
-from checks import expect
+import pytest
+from answers import accepted, expect, fails, refusal_of_call, refused
 from place import NUMBERED, Site, rows
-from register import case, case_for
 from shapes import Field, Shape
 from write_api import Request, table_path
 
 
-@case
-def a_first_request_needs_a_stream_and_a_descriptor(site: Site) -> None:
+def test_a_first_request_needs_a_stream_and_a_descriptor(site: Site) -> None:
     table = site.table()
     refused(site.client.connect("", NUMBERED).append(rows(0)), "INVALID_ARGUMENT")
     refused(table.connect().ask(Request(write_stream=table.default, proto_rows={"rows": {"serialized_rows": [b"\x08\x01"]}})), "INVALID_ARGUMENT")
@@ -19,16 +17,14 @@ def a_first_request_needs_a_stream_and_a_descriptor(site: Site) -> None:
     table.has([1])
 
 
-@case
-def a_request_without_rows_moves_no_offset(site: Site) -> None:
+def test_a_request_without_rows_moves_no_offset(site: Site) -> None:
     connection = site.table().connect("COMMITTED")
     reply = connection.append([], 0)
     refused(reply, "INVALID_ARGUMENT") if reply.HasField("error") else accepted(reply, 0)
     accepted(connection.append(rows(0), 0), 0)
 
 
-@case
-def a_negative_offset_writes_nothing(site: Site) -> None:
+def test_a_negative_offset_writes_nothing(site: Site) -> None:
     table = site.table()
     connection = table.connect("COMMITTED")
     for offset in (-2, -(2**63)):
@@ -36,8 +32,7 @@ def a_negative_offset_writes_nothing(site: Site) -> None:
     table.has([])
 
 
-@case
-def bytes_that_are_no_request_are_an_invalid_argument(site: Site) -> None:
+def test_bytes_that_are_no_request_are_an_invalid_argument(site: Site) -> None:
     connection = site.table().connect()
     try:
         refused(connection.ask(b"\x0a\xff\xff\x03 no request"), "INVALID_ARGUMENT")
@@ -45,8 +40,7 @@ def bytes_that_are_no_request_are_an_invalid_argument(site: Site) -> None:
         refusal_of_call(error).check("INVALID_ARGUMENT", None)
 
 
-@case
-def names_that_are_not_of_the_form_are_refused(site: Site) -> None:
+def test_names_that_are_not_of_the_form_are_refused(site: Site) -> None:
     table = site.table()
     for path in ("", table.name, f"projects/tests/tables/{table}", table_path(""), f"{table.path}/more"):
         fails(lambda path=path: site.client.create(path, "COMMITTED"), "INVALID_ARGUMENT")
@@ -56,8 +50,8 @@ def names_that_are_not_of_the_form_are_refused(site: Site) -> None:
         fails(lambda path=path: site.client.create(path, "COMMITTED"), "INVALID_ARGUMENT|NOT_FOUND")
 
 
-@case_for("a type that is not there", "a type within itself", "a number twice", "a name twice", "no fields")
-def a_descriptor_is_refused_that_has(site: Site, flaw: str) -> None:
+@pytest.mark.parametrize("flaw", ["a type that is not there", "a type within itself", "a number twice", "a name twice", "no fields"])
+def test_a_descriptor_is_refused_that_has(site: Site, flaw: str) -> None:
     table = site.table_like("1::bigint AS n, struct_pack(n := 1::bigint) AS part")
     shape = Shape(n="int64")
     match flaw:
@@ -79,8 +73,7 @@ def a_descriptor_is_refused_that_has(site: Site, flaw: str) -> None:
     table.has([0])
 
 
-@case
-def views_and_tables_of_files_take_no_rows(site: Site) -> None:
+def test_views_and_tables_of_files_take_no_rows(site: Site) -> None:
     table = site.table()
     site.sql(f"CREATE VIEW {table}_view AS SELECT * FROM {table}")
     site.sql(f"COPY (SELECT 1, 'row') TO 'dfs:///tmp/{table}.csv' WITH (format csv)")
@@ -90,8 +83,8 @@ def views_and_tables_of_files_take_no_rows(site: Site) -> None:
     table.has([])
 
 
-@case_for("default", "COMMITTED", "PENDING")
-def a_table_that_is_dropped_under_its_writer_is_not_found(site: Site, kind: str) -> None:
+@pytest.mark.parametrize("kind", ["default", "COMMITTED", "PENDING"])
+def test_a_table_that_is_dropped_under_its_writer_is_not_found(site: Site, kind: str) -> None:
     table = site.table()
     stream, connection = table.open(kind)
     accepted(connection.append(rows(0)), None if kind == "default" else 0)
@@ -101,8 +94,7 @@ def a_table_that_is_dropped_under_its_writer_is_not_found(site: Site, kind: str)
     assert table.folder not in site.cluster.tusk("dfs", "-ls", table.folder.rsplit("/", 1)[0]).split(), "the table's folder is there again"
 
 
-@case
-def a_new_table_of_the_same_name_has_neither_the_rows_nor_the_streams_of_the_old(site: Site) -> None:
+def test_a_new_table_of_the_same_name_has_neither_the_rows_nor_the_streams_of_the_old(site: Site) -> None:
     table = site.table()
     (stream, connection), default = table.open("COMMITTED"), table.connect()
     accepted(connection.append(rows(0), 0), 0)
@@ -119,8 +111,7 @@ def a_new_table_of_the_same_name_has_neither_the_rows_nor_the_streams_of_the_old
     table.has([2, 4] if taken else [4])
 
 
-@case
-def a_table_that_is_renamed_takes_its_rows_along(site: Site) -> None:
+def test_a_table_that_is_renamed_takes_its_rows_along(site: Site) -> None:
     table = site.table()
     connection = table.connect()
     accepted(connection.append(rows(0, 2)))

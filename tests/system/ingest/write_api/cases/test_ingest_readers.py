@@ -1,14 +1,11 @@
 """What SQL makes of rows that were acknowledged a moment ago."""
-from answers import accepted
-from checks import expect
+from answers import accepted, expect
 from place import Site, rows
-from register import case
-from schema_changes import streaming
+from test_ingest_schema_changes import streaming
 from waiting import wait_until
 
 
-@case
-def each_acknowledged_row_is_in_the_next_select(site: Site) -> None:
+def test_each_acknowledged_row_is_in_the_next_select(site: Site) -> None:
     table = site.table()
     connection = table.connect("COMMITTED")
     for n in range(20):
@@ -16,8 +13,7 @@ def each_acknowledged_row_is_in_the_next_select(site: Site) -> None:
         table.has(range(n + 1))
 
 
-@case
-def update_and_delete_and_truncate_see_them(site: Site) -> None:
+def test_update_and_delete_and_truncate_see_them(site: Site) -> None:
     table = site.table()
     connection = table.connect("COMMITTED")
     accepted(connection.append(rows(0, 4), 0), 0)
@@ -31,8 +27,7 @@ def update_and_delete_and_truncate_see_them(site: Site) -> None:
     table.has([7])
 
 
-@case
-def deletes_and_vacuums_under_a_writer_take_only_the_rows_that_they_name(site: Site) -> None:
+def test_deletes_and_vacuums_under_a_writer_take_only_the_rows_that_they_name(site: Site) -> None:
     table, deleted = site.table(), set()
     with streaming(table.connect()) as numbers:
         for _ in range(4):
@@ -43,8 +38,7 @@ def deletes_and_vacuums_under_a_writer_take_only_the_rows_that_they_name(site: S
     table.has([n for n in numbers if n not in deleted])
 
 
-@case
-def views_and_jobs_and_copies_see_them(site: Site) -> None:
+def test_views_and_jobs_and_copies_see_them(site: Site) -> None:
     table = site.table()
     connection = table.connect()
     site.sql(f"CREATE VIEW {table}_view AS SELECT n FROM {table}")
@@ -57,8 +51,7 @@ def views_and_jobs_and_copies_see_them(site: Site) -> None:
     table.has(range(3))
 
 
-@case
-def a_transaction_that_has_read_them_and_is_undone_leaves_them(site: Site) -> None:
+def test_a_transaction_that_has_read_them_and_is_undone_leaves_them(site: Site) -> None:
     table = site.table()
     connection = table.connect()
     site.sql(f"BEGIN; INSERT INTO {table} VALUES (9)")
@@ -71,8 +64,7 @@ def a_transaction_that_has_read_them_and_is_undone_leaves_them(site: Site) -> No
     table.has(range(3))
 
 
-@case
-def vacuum_leaves_rows_that_wait_for_their_commit(site: Site) -> None:
+def test_vacuum_leaves_rows_that_wait_for_their_commit(site: Site) -> None:
     table = site.table()
     stream, connection = table.open("PENDING")
     accepted(connection.append(rows(0, 2), 0), 0)
@@ -82,8 +74,7 @@ def vacuum_leaves_rows_that_wait_for_their_commit(site: Site) -> None:
     table.has(range(3))
 
 
-@case
-def rows_go_to_their_partitions(site: Site) -> None:
+def test_rows_go_to_their_partitions(site: Site) -> None:
     table = site.table("n bigint, note text", "PARTITION BY LIST (note)")
     notes = ["a", "b/c", None, "a"]
     accepted(table.connect().append([{"n": n, "note": note} for n, note in enumerate(notes)]))
@@ -91,8 +82,7 @@ def rows_go_to_their_partitions(site: Site) -> None:
     expect("notes", table.select("note"), [(note,) for note in notes])
 
 
-@case
-def the_server_moves_rows_to_parquet_when_nobody_reads(site: Site) -> None:
+def test_the_server_moves_rows_to_parquet_when_nobody_reads(site: Site) -> None:
     site.own_server({"ingest.move_interval": "200ms"})
     table = site.table()
     accepted(table.connect().append(rows(0, 3)))

@@ -2,12 +2,11 @@
 import json
 
 import pyarrow as pa
-from answers import accepted, bad_rows, refused
-from arrow_rows import request
-from checks import expect
+import pytest
+from answers import accepted, bad_rows, expect, refused
 from place import NUMBERED, Site, Table, rows
-from register import case, case_for
 from shapes import Row, Shape
+from test_ingest_arrow_rows import request
 from write_api import KINDS
 
 
@@ -27,8 +26,8 @@ def retry(table: Table) -> dict[str, int]:
     return json.loads(table.site.cluster.tusk("ingest", "retry", f"public.{table}", "--json"))
 
 
-@case_for(*KINDS)
-def bad_rows_keep_their_offsets_and_are_noted_once(site: Site, kind: str) -> None:
+@pytest.mark.parametrize("kind", KINDS)
+def test_bad_rows_keep_their_offsets_and_are_noted_once(site: Site, kind: str) -> None:
     table = lenient(site)
     stream, connection = table.open(kind)
     accepted(connection.append([*rows(0), long(1), *rows(2)], 0), 0)
@@ -40,8 +39,7 @@ def bad_rows_keep_their_offsets_and_are_noted_once(site: Site, kind: str) -> Non
     table.has([0, 2, 4])
 
 
-@case
-def a_flush_counts_them_as_rows(site: Site) -> None:
+def test_a_flush_counts_them_as_rows(site: Site) -> None:
     table = lenient(site)
     stream, connection = table.open("BUFFERED")
     accepted(connection.append([long(0), *rows(1), long(2), *rows(3, 2)], 0), 0)
@@ -51,8 +49,7 @@ def a_flush_counts_them_as_rows(site: Site) -> None:
     table.has([1, 3])
 
 
-@case
-def a_letter_tells_when_and_where_and_why_and_what(site: Site) -> None:
+def test_a_letter_tells_when_and_where_and_why_and_what(site: Site) -> None:
     table = lenient(site)
     stream, connection = table.open("COMMITTED")
     accepted(connection.append([long(0), {"n": 100}, {"note": "no n"}, b"\x08"], 0), 0)
@@ -64,16 +61,14 @@ def a_letter_tells_when_and_where_and_why_and_what(site: Site) -> None:
     table.has([])
 
 
-@case
-def the_default_stream_has_them_too_also_from_arrow_rows(site: Site) -> None:
+def test_the_default_stream_has_them_too_also_from_arrow_rows(site: Site) -> None:
     table = lenient(site)
     accepted(table.connect().ask(request(pa.record_batch({"n": [0, 1], "note": ["row", "eleven long"]}), table.default)))
     expect("letters", site.sql(f"SELECT data->>'n', data->>'note' FROM {table}_dead_letters"), [("1", "eleven long")])
     table.has([0])
 
 
-@case
-def they_can_be_turned_on_and_off(site: Site) -> None:
+def test_they_can_be_turned_on_and_off(site: Site) -> None:
     table = site.table()
     bad_rows(table.connect().append([long(0)]), [0])
     site.sql(f"ALTER TABLE {table} SET (dead_letters = true)")
@@ -84,8 +79,7 @@ def they_can_be_turned_on_and_off(site: Site) -> None:
     table.has([2])
 
 
-@case
-def reset_turns_them_off_and_a_misspelt_option_is_refused(site: Site) -> None:
+def test_reset_turns_them_off_and_a_misspelt_option_is_refused(site: Site) -> None:
     table = lenient(site)
     for option in ("dead_letters = 'ture'", "dead_leters = true", "ingest_rate = 'fast'"):
         for statement in (f"ALTER TABLE {table} SET ({option})", f"CREATE TABLE {table}_other (n bigint) WITH ({option})"):
@@ -94,13 +88,11 @@ def reset_turns_them_off_and_a_misspelt_option_is_refused(site: Site) -> None:
     bad_rows(table.connect().append([long(0)]), [0])
 
 
-@case
-def a_descriptor_that_does_not_fit_is_still_refused(site: Site) -> None:
+def test_a_descriptor_that_does_not_fit_is_still_refused(site: Site) -> None:
     refused(lenient(site).connect(shape=Shape(n="int64", surplus="bool")).append([{"n": 0}]), "INVALID_ARGUMENT", "SCHEMA_MISMATCH_EXTRA_FIELDS")
 
 
-@case
-def only_the_owner_reads_them_until_they_are_granted(site: Site) -> None:
+def test_only_the_owner_reads_them_until_they_are_granted(site: Site) -> None:
     table = lenient(site)
     site.sql(f"GRANT SELECT, INSERT ON {table} TO ann")
     accepted(site.client_of("ann").connect(table.default, NUMBERED).append([long(0), *rows(1)]))
@@ -110,8 +102,7 @@ def only_the_owner_reads_them_until_they_are_granted(site: Site) -> None:
     expect("letters", site.sql(f"SELECT count(*) FROM {table}_dead_letters", "ann"), [("1",)])
 
 
-@case
-def they_outlast_the_server(site: Site) -> None:
+def test_they_outlast_the_server(site: Site) -> None:
     table = lenient(site)
     stream, connection = table.open("COMMITTED")
     accepted(connection.append([long(0), *rows(1)], 0), 0)
@@ -121,8 +112,7 @@ def they_outlast_the_server(site: Site) -> None:
     table.has([1])
 
 
-@case
-def retry_moves_the_repaired_ones_and_leaves_the_rest(site: Site) -> None:
+def test_retry_moves_the_repaired_ones_and_leaves_the_rest(site: Site) -> None:
     table = lenient(site)
     accepted(table.connect("COMMITTED").append([long(0), *rows(1), long(2), {"n": 100}, b"\x08"], 0), 0)
     expect("before any repair", retry(table), {"rows": 0, "left": 4})
@@ -133,8 +123,7 @@ def retry_moves_the_repaired_ones_and_leaves_the_rest(site: Site) -> None:
     expect("offsets", offsets(table), [0, 3, 4])
 
 
-@case
-def retry_brings_back_all_values_of_a_row_when_the_table_has_been_changed_to_fit(site: Site) -> None:
+def test_retry_brings_back_all_values_of_a_row_when_the_table_has_been_changed_to_fit(site: Site) -> None:
     columns = {"n": "bigint CONSTRAINT small CHECK (n < 100)", "raw": "bytea", "day": "date", "seen": "timestamptz", "clock": "time", "price": "numeric(10,2)",
                "doc": "json", "share": "double precision"}
     table = site.table(", ".join(f"{name} {kind}" for name, kind in columns.items()), "WITH (dead_letters = true)")
@@ -147,14 +136,12 @@ def retry_brings_back_all_values_of_a_row_when_the_table_has_been_changed_to_fit
     expect("the row", retried, (str(2**62 + 1), *direct[1:]))
 
 
-@case
-def retry_says_so_if_there_is_no_such_table(site: Site) -> None:
+def test_retry_says_so_if_there_is_no_such_table(site: Site) -> None:
     done = site.cluster.run("tusk", "ingest", "retry", "public.nowhere")
     assert done.returncode != 0 and "nowhere" in done.stderr, done
 
 
-@case
-def they_are_renamed_given_away_and_dropped_with_their_table(site: Site) -> None:
+def test_they_are_renamed_given_away_and_dropped_with_their_table(site: Site) -> None:
     site.own_server({"ingest.move_interval": "1h"})  # a move that loses to a statement has used up numbers
     table = site.table("n bigint, note varchar(10), id serial", "WITH (dead_letters = true)")
     connection = table.connect()

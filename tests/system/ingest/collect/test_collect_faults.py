@@ -2,18 +2,23 @@
 import collections
 import contextlib
 import json
+import os
 import pathlib
 import random
 import subprocess
 import threading
 import time
 
+import pytest
 from collector import Collector, IngestServer, lines_in
 from local_cluster import LocalCluster
 from waiting import poll, wait_until
 
+pytestmark = pytest.mark.ci
+
 ROTATIONS = ("create", "create\ncompress", "create\ncompress\ndelaycompress", "copytruncate", "copytruncate\ncompress")
 LONGEST_ROW = 200
+KILLS = int(os.environ.get("TUSK_TEST_KILLS", "15"))
 
 
 def line(number: int) -> str:
@@ -98,7 +103,7 @@ def strike(collector: Collector, chance: random.Random, kills: int, has_small_di
     return blows
 
 
-def nothing_is_lost_or_doubled(cluster: LocalCluster, seed: int, kills: int, server: IngestServer | None) -> str:
+def nothing_is_lost_or_doubled(cluster: LocalCluster, seed: int, server: IngestServer | None) -> None:
     """With a server into a table, which refuses the longest lines."""
     collector = Collector(cluster, "table_faults" if server else "faults", 'files = "logs/app.log"\nroll_bytes = "1m"\nspool_bytes = "16m"',
                           columns=f"(line varchar({LONGEST_ROW}))" if server else "")
@@ -120,7 +125,7 @@ def nothing_is_lost_or_doubled(cluster: LocalCluster, seed: int, kills: int, ser
         with collector:
             program.start()
             try:
-                blows = strike(collector, random.Random(seed), kills, has_small_disk, server)
+                blows = strike(collector, random.Random(seed), KILLS, has_small_disk, server)
                 wait_until(sent, "a collector that was killed so often sends")
                 assert program.is_alive(), "the program that writes the log has failed"
             finally:
@@ -135,4 +140,13 @@ def nothing_is_lost_or_doubled(cluster: LocalCluster, seed: int, kills: int, ser
     written = collections.Counter(map(line, [*range(program.written), *([0] if server else [])]))
     lost, doubled = written - arrived, arrived - written
     assert not lost and not doubled, f"seed {seed}: {len(lost)} lost, as {list(lost)[:3]}; {len(doubled)} doubled or changed, as {list(doubled)[:3]}"
-    return f"seed {seed}: {program.written} lines, {program.rotations} rotations, " + ", ".join(f"{count} {what}" for what, count in blows.items())
+    print(f"seed {seed}: {program.written} lines, {program.rotations} rotations, " + ", ".join(f"{count} {what}" for what, count in blows.items()))
+
+
+def test_nothing_is_lost_or_doubled_in_files(cluster: LocalCluster, seed: int) -> None:
+    nothing_is_lost_or_doubled(cluster, seed, None)
+
+
+def test_nothing_is_lost_or_doubled_in_a_table(cluster: LocalCluster, seed: int) -> None:
+    with IngestServer(cluster) as server:
+        nothing_is_lost_or_doubled(cluster, seed, server)

@@ -6,10 +6,17 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 
 import grpc
-from answers import accepted, bad_rows, committed, fails, refusal_of_call, refused
-from checks import expect
+import pytest
+from answers import (
+    accepted,
+    bad_rows,
+    committed,
+    expect,
+    fails,
+    refusal_of_call,
+    refused,
+)
 from place import NUMBERED, Site, Table, rows
-from register import case, case_for
 from shapes import Shape
 from waiting import wait_until
 from write_api import Connection
@@ -52,8 +59,8 @@ def streaming(connection: Connection, ends: list[str] | None = None) -> Iterator
     done.result()
 
 
-@case_for("default", "COMMITTED")
-def a_writer_hears_of_a_new_column_and_may_go_on_without_it(site: Site, kind: str) -> None:
+@pytest.mark.parametrize("kind", ["default", "COMMITTED"])
+def test_a_writer_hears_of_a_new_column_and_may_go_on_without_it(site: Site, kind: str) -> None:
     table, counter, replies = site.table(), itertools.count(), []
     connection = table.connect(kind)
 
@@ -72,8 +79,7 @@ def a_writer_hears_of_a_new_column_and_may_go_on_without_it(site: Site, kind: st
     expect("rows", table.select("n, size"), [*((str(n), None) for n in range(len(replies))), (str(len(replies)), "7")])
 
 
-@case
-def a_new_column_shows_in_the_stream_and_can_be_written_at_once(site: Site) -> None:
+def test_a_new_column_shows_in_the_stream_and_can_be_written_at_once(site: Site) -> None:
     table = site.table()
     connection = table.connect()
     accepted(connection.append(rows(0)))
@@ -85,8 +91,7 @@ def a_new_column_shows_in_the_stream_and_can_be_written_at_once(site: Site) -> N
     expect("rows", table.select("n, size, other"), [("0", None, None), ("1", "7", None)])
 
 
-@case
-def columns_are_added_while_rows_arrive(site: Site) -> None:
+def test_columns_are_added_while_rows_arrive(site: Site) -> None:
     table = site.table()
     with streaming(table.connect()) as numbers:
         for name in "abc":
@@ -96,8 +101,7 @@ def columns_are_added_while_rows_arrive(site: Site) -> None:
     table.has(numbers)
 
 
-@case
-def rows_that_wait_for_their_commit_outlast_a_new_column(site: Site) -> None:
+def test_rows_that_wait_for_their_commit_outlast_a_new_column(site: Site) -> None:
     table = site.table()
     stream, connection = table.open("PENDING")
     accepted(connection.append(rows(0), 0), 0)
@@ -109,8 +113,7 @@ def rows_that_wait_for_their_commit_outlast_a_new_column(site: Site) -> None:
     expect("rows", table.select("n, size"), [("0", None), ("1", "7")])
 
 
-@case
-def a_new_column_with_a_default_has_it_in_old_rows_and_in_those_of_old_writers(site: Site) -> None:
+def test_a_new_column_with_a_default_has_it_in_old_rows_and_in_those_of_old_writers(site: Site) -> None:
     table = site.table()
     accepted(table.connect().append(rows(0)))
     alter_when_quiet(table, "ADD COLUMN size integer DEFAULT 42")
@@ -118,8 +121,8 @@ def a_new_column_with_a_default_has_it_in_old_rows_and_in_those_of_old_writers(s
     expect("rows", table.select("n, size"), [("0", "42"), ("1", "42")])
 
 
-@case_for(*BREAKING)
-def a_change_that_old_rows_may_not_fit_waits_for_a_pause_and_loses_none(site: Site, change: str) -> None:
+@pytest.mark.parametrize("change", BREAKING)
+def test_a_change_that_old_rows_may_not_fit_waits_for_a_pause_and_loses_none(site: Site, change: str) -> None:
     table, ends = site.table(), []
     with streaming(table.connect(), ends) as numbers:
         answer = site.ask(f"ALTER TABLE {table} {change}")
@@ -132,8 +135,7 @@ def a_change_that_old_rows_may_not_fit_waits_for_a_pause_and_loses_none(site: Si
     table.has(numbers)
 
 
-@case
-def after_such_a_change_old_connections_end_and_uncommitted_streams_are_forgotten(site: Site) -> None:
+def test_after_such_a_change_old_connections_end_and_uncommitted_streams_are_forgotten(site: Site) -> None:
     table = site.table()
     default, (done, first), (waiting, second) = table.connect(), table.open("COMMITTED"), table.open("PENDING")
     accepted(default.append(rows(0)))
@@ -147,8 +149,7 @@ def after_such_a_change_old_connections_end_and_uncommitted_streams_are_forgotte
     table.has(range(3))
 
 
-@case
-def a_new_check_looks_at_rows_that_were_just_acknowledged_and_at_all_later_ones(site: Site) -> None:
+def test_a_new_check_looks_at_rows_that_were_just_acknowledged_and_at_all_later_ones(site: Site) -> None:
     table = site.table()
     accepted(table.connect().append(rows(5)))
     expect("sqlstate", site.ask(f"ALTER TABLE {table} ADD CHECK (n < 5)").sqlstate, "23514")

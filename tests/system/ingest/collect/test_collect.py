@@ -1,27 +1,22 @@
-"""What tests/system/ingest/collect/run runs."""
+"""`tusk collect` with each of its sources, into files and into tables. TUSK_TEST_LINE_MIB sets the length of the longest line."""
 import json
+import os
 import subprocess
-import sys
 import urllib.error
 import urllib.request
 
-from collector import (
-    Collector,
-    IngestServer,
-    lines_in,
-    options_of,
-    records_in,
-    run_cases,
-)
-from faults import nothing_is_lost_or_doubled
+import pytest
+from collector import Collector, IngestServer, lines_in, records_in
 from local_cluster import LocalCluster
-from rotations import lines_rotated_during_a_stop_arrive_once
 from waiting import wait_until
 
+pytestmark = pytest.mark.ci
+
+LINE_MEBIBYTES = int(os.environ.get("TUSK_TEST_LINE_MIB", "0"))
 ACCESS = '192.0.2.7 - - [25/Dec/2026:18:04:05 +0100] "GET /{} HTTP/1.1" {} 512 "-" "curl"\n'
 
 
-def lines_can_be_read_while_the_collector_runs_and_sql_reads_what_try_has_shown(cluster: LocalCluster) -> None:
+def test_lines_can_be_read_while_the_collector_runs_and_sql_reads_what_try_has_shown(cluster: LocalCluster) -> None:
     with Collector(cluster, "web", 'files = "access.log"\nformat = "nginx"') as collector:
         log = collector.folder / "access.log"
         log.write_text(ACCESS.format("a", 200) + ACCESS.format("b", 404) + "no request\n")
@@ -30,19 +25,18 @@ def lines_can_be_read_while_the_collector_runs_and_sql_reads_what_try_has_shown(
         wait_until(lambda: lines_in(cluster, collector.target) == shown.stdout.splitlines(), "the lines are there")
         collector.stop()
         assert "web: 3 records, 1 of them unparsed\n" in collector.said()
-    if (cluster.binaries / "tusk_sqlworker").exists():
-        asked = "SELECT path, unparsed FROM 'dfs:///logs/web/*.jsonl' WHERE status = 404 OR error IS NOT NULL ORDER BY path"
-        assert cluster.csv_rows(asked) == ["/b,", ",no request"]
+    asked = "SELECT path, unparsed FROM 'dfs:///logs/web/*.jsonl' WHERE status = 404 OR error IS NOT NULL ORDER BY path"
+    assert cluster.csv_rows(asked) == ["/b,", ",no request"]
 
 
-def the_standard_input_is_sent_to_its_end(cluster: LocalCluster) -> None:
+def test_the_standard_input_is_sent_to_its_end(cluster: LocalCluster) -> None:
     collector = Collector(cluster, "piped", 'stdin = true\nformat = "logfmt"')
     told = json.loads(cluster.tusk("collect", "--json", collector.settings, stdin="a=1\nb=2"))
     assert records_in(cluster, collector.target) == [{"a": "1"}, {"b": "2"}]
     assert (told["flows"][0]["records"], told["flows"][0]["spool_bytes"]) == (2, 0)
 
 
-def syslog_waits_in_the_spool_while_the_cluster_is_away(cluster: LocalCluster) -> None:
+def test_syslog_waits_in_the_spool_while_the_cluster_is_away(cluster: LocalCluster) -> None:
     host = f"{cluster.subnet}.200"
 
     def page(path: str) -> str:
@@ -68,7 +62,7 @@ def syslog_waits_in_the_spool_while_the_cluster_is_away(cluster: LocalCluster) -
     assert got == [(f"message {number}", "shop", "local3", "err") for number in range(4)], got
 
 
-def the_journal_goes_on_behind_its_last_entry(cluster: LocalCluster) -> None:
+def test_the_journal_goes_on_behind_its_last_entry(cluster: LocalCluster) -> None:
     journal = cluster.scratch / "journals"
     journal.mkdir()
 
@@ -103,14 +97,14 @@ def send_long_line(collector: Collector, mebibytes: int, most_mebibytes: int) ->
     assert int(told.stderr.split()[-1]) < most_mebibytes << 10, f"{told.stderr} KiB"
 
 
-def a_folder_that_cannot_be_written_is_named(cluster: LocalCluster) -> None:
+def test_a_folder_that_cannot_be_written_is_named(cluster: LocalCluster) -> None:
     cluster.tusk("dfs", "-mkdir", "-p", "/logs")
     cluster.tusk("dfs", "-touchz", "/logs/blocked")
     failed = Collector(cluster, "blocked", "stdin = true").once(code=1, stdin="a line\n")
     assert "cannot send to /logs/blocked/" in failed.stderr and "wait in the spool" in failed.stdout, failed
 
 
-def what_does_not_fit_its_table_is_a_dead_letter_or_kept_for_a_load(cluster: LocalCluster) -> None:
+def test_what_does_not_fit_its_table_is_a_dead_letter_or_kept_for_a_load(cluster: LocalCluster) -> None:
     flow = 'stdin = true\nformat = "nginx"\nignore_unknown_fields = true'
     given = ACCESS.format("a", 200) + ACCESS.format("too-long", 404) + "no request\n" + ACCESS.format("b", 404)
     with IngestServer(cluster):
@@ -127,7 +121,7 @@ def what_does_not_fit_its_table_is_a_dead_letter_or_kept_for_a_load(cluster: Loc
         assert cluster.csv_rows("SELECT * FROM wider ORDER BY 1") == ["/too-long,", ",no request"]
 
 
-def records_wait_for_a_table_that_is_dropped_and_go_into_its_successor(cluster: LocalCluster) -> None:
+def test_records_wait_for_a_table_that_is_dropped_and_go_into_its_successor(cluster: LocalCluster) -> None:
     with IngestServer(cluster), Collector(cluster, "dropped", 'files = "log"', columns="(line text)") as collector:
         log = collector.folder / "log"
         log.write_text("before\n")
@@ -142,39 +136,12 @@ def records_wait_for_a_table_that_is_dropped_and_go_into_its_successor(cluster: 
         assert "or its table was dropped" in collector.said(), collector.said()
 
 
-def main() -> int:
-    parser = options_of("tests/system/ingest/collect/run", "127.0.83")
-    parser.add_argument("--kills", type=int, default=15)
-    parser.add_argument("--long", action="store_true", help="a line of 1 GiB")
-    given = parser.parse_args()
-
-    def a_line_of_any_length_needs_little_memory(cluster: LocalCluster) -> None:
-        send_long_line(Collector(cluster, "long", 'files = "log"'), 1024 if given.long else 256, 128)
-
-    def a_line_of_any_length_becomes_rows(cluster: LocalCluster) -> None:
-        mebibytes = 1024 if given.long else 20
-        with IngestServer(cluster):
-            send_long_line(Collector(cluster, "long_rows", 'files = "log"', columns="(line text)"), mebibytes, 256)
-            assert cluster.csv_rows("SELECT count(*), sum(length(line)) FROM long_rows") == [f"{mebibytes + 2},{(mebibytes << 20) + len('!short')}"]
-
-    def nothing_is_lost_or_doubled_in_files(cluster: LocalCluster) -> str:
-        return nothing_is_lost_or_doubled(cluster, given.seed, given.kills, None)
-
-    def nothing_is_lost_or_doubled_in_a_table(cluster: LocalCluster) -> str:
-        with IngestServer(cluster) as server:
-            return nothing_is_lost_or_doubled(cluster, given.seed, given.kills, server)
-
-    cases = [lines_can_be_read_while_the_collector_runs_and_sql_reads_what_try_has_shown, the_standard_input_is_sent_to_its_end,
-             syslog_waits_in_the_spool_while_the_cluster_is_away, the_journal_goes_on_behind_its_last_entry, a_line_of_any_length_needs_little_memory,
-             a_folder_that_cannot_be_written_is_named, lines_rotated_during_a_stop_arrive_once,
-             nothing_is_lost_or_doubled_in_files]
-    if (given.bin / "tusk_ingest").exists():
-        cases += [what_does_not_fit_its_table_is_a_dead_letter_or_kept_for_a_load, records_wait_for_a_table_that_is_dropped_and_go_into_its_successor,
-                  a_line_of_any_length_becomes_rows, nothing_is_lost_or_doubled_in_a_table]
-    else:
-        print("left out: flows into tables, since tusk_ingest is not built")
-    return run_cases(cases, given)
+def test_a_line_of_any_length_needs_little_memory(cluster: LocalCluster) -> None:
+    send_long_line(Collector(cluster, "long", 'files = "log"'), LINE_MEBIBYTES or 256, 128)
 
 
-if __name__ == "__main__":
-    sys.exit(main())
+def test_a_line_of_any_length_becomes_rows(cluster: LocalCluster) -> None:
+    mebibytes = LINE_MEBIBYTES or 20
+    with IngestServer(cluster):
+        send_long_line(Collector(cluster, "long_rows", 'files = "log"', columns="(line text)"), mebibytes, 256)
+        assert cluster.csv_rows("SELECT count(*), sum(length(line)) FROM long_rows") == [f"{mebibytes + 2},{(mebibytes << 20) + len('!short')}"]

@@ -4,11 +4,12 @@ from decimal import Decimal
 from typing import Any
 
 import pyarrow as pa
-from answers import accepted, bad_rows, refused
-from checks import expect
+import pytest
+from answers import accepted, bad_rows, expect, refused
 from place import Site
-from register import case, case_for
 from write_api import KINDS, Request
+
+pytestmark = pytest.mark.ci
 
 MOMENT = datetime(2024, 2, 29, 12, 30, 1, 123000, UTC)
 # The column's type, Arrow's, a value, and what a SELECT shows.
@@ -38,8 +39,8 @@ def numbered(first: int, count: int) -> pa.RecordBatch:
     return pa.record_batch({"n": list(range(first, first + count)), "note": ["row"] * count})
 
 
-@case_for(*KINDS)
-def batches_have_offsets_as_other_rows_have(site: Site, kind: str) -> None:
+@pytest.mark.parametrize("kind", KINDS)
+def test_batches_have_offsets_as_other_rows_have(site: Site, kind: str) -> None:
     table = site.table()
     stream, connection = table.open(kind)
     accepted(connection.ask(request(numbered(0, 3), stream, 0)), 0)
@@ -49,8 +50,7 @@ def batches_have_offsets_as_other_rows_have(site: Site, kind: str) -> None:
     table.has(range(5000))
 
 
-@case
-def each_type_arrives_and_so_does_its_null(site: Site) -> None:
+def test_each_type_arrives_and_so_does_its_null(site: Site) -> None:
     table = site.table("n bigint, " + ", ".join(f"c{number} {one[0]}" for number, one in enumerate(VALUES)))
     batch = pa.record_batch({"n": [0, 1]} | {f"c{number}": pa.array([None, value], kind) for number, (_, kind, value, _) in enumerate(VALUES)})
     accepted(table.connect().ask(request(batch, table.default)))
@@ -60,28 +60,24 @@ def each_type_arrives_and_so_does_its_null(site: Site) -> None:
     assert nulls[-1] in (None, "{}"), nulls
 
 
-@case
-def structs_arrive(site: Site) -> None:
+def test_structs_arrive(site: Site) -> None:
     table = site.table_like("1::bigint AS n, struct_pack(city := 'x'::text, zips := ARRAY[1::bigint]) AS place")
     accepted(table.connect().ask(request(pa.record_batch({"n": [0, 1], "place": [{"zips": [1, 2], "city": "Ulm"}, None]}), table.default)))
     expect("rows", table.select("(place).city, (place).zips"), [("Ulm", "{1,2}"), (None, None)])
 
 
-@case
-def bad_rows_of_a_batch_are_listed(site: Site) -> None:
+def test_bad_rows_of_a_batch_are_listed(site: Site) -> None:
     table = site.table()
     bad_rows(table.connect().ask(request(pa.record_batch({"n": [0, None, 2, 3], "note": ["a", "b", "eleven long", None]}), table.default)), [1, 2])
     table.has([])
 
 
-@case
-def a_column_that_the_table_has_not_is_named(site: Site) -> None:
+def test_a_column_that_the_table_has_not_is_named(site: Site) -> None:
     table = site.table()
     refused(table.connect().ask(request(pa.record_batch({"n": [0], "surplus": [1]}), table.default)), "INVALID_ARGUMENT", "SCHEMA_MISMATCH_EXTRA_FIELDS", "surplus")
 
 
-@case
-def a_batch_that_is_cut_short_or_has_another_schema_is_refused(site: Site) -> None:
+def test_a_batch_that_is_cut_short_or_has_another_schema_is_refused(site: Site) -> None:
     table = site.table()
     connection = table.connect()
     accepted(connection.ask(request(numbered(0, 1), table.default)))

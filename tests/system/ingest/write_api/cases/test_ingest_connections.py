@@ -3,17 +3,15 @@ import socket
 import struct
 import time
 
-from answers import accepted, fails, refused
-from checks import expect
+import pytest
+from answers import accepted, expect, fails, refused
 from place import NUMBERED, Site, rows
-from register import case, case_for
 from shapes import Shape
 
 MIB = 1 << 20
 
 
-@case
-def requests_that_do_not_wait_are_answered_in_their_order(site: Site) -> None:
+def test_requests_that_do_not_wait_are_answered_in_their_order(site: Site) -> None:
     table = site.table()
     connection = table.connect("COMMITTED")
     for offset in range(0, 2000, 2):
@@ -27,8 +25,7 @@ def requests_that_do_not_wait_are_answered_in_their_order(site: Site) -> None:
     table.has(range(2000))
 
 
-@case
-def a_client_that_has_sent_all_gets_all_replies_and_then_the_end(site: Site) -> None:
+def test_a_client_that_has_sent_all_gets_all_replies_and_then_the_end(site: Site) -> None:
     table = site.table()
     connection = table.connect("COMMITTED")
     for offset in range(50):
@@ -38,8 +35,7 @@ def a_client_that_has_sent_all_gets_all_replies_and_then_the_end(site: Site) -> 
     expect("replies to no request", table.connect().close(), [])
 
 
-@case
-def a_stream_goes_on_over_a_new_connection(site: Site) -> None:
+def test_a_stream_goes_on_over_a_new_connection(site: Site) -> None:
     table = site.table()
     stream, first = table.open("COMMITTED")
     accepted(first.append(rows(0, 2), 0), 0)
@@ -49,8 +45,7 @@ def a_stream_goes_on_over_a_new_connection(site: Site) -> None:
     table.has(range(4))
 
 
-@case
-def a_client_that_goes_away_with_requests_under_way_leaves_whole_requests(site: Site) -> None:
+def test_a_client_that_goes_away_with_requests_under_way_leaves_whole_requests(site: Site) -> None:
     table = site.table()
     stream, connection = table.open("COMMITTED")
     for offset in range(0, 1000, 5):
@@ -62,8 +57,7 @@ def a_client_that_goes_away_with_requests_under_way_leaves_whole_requests(site: 
     table.has(range(count))
 
 
-@case
-def the_default_stream_has_many_connections_at_once(site: Site) -> None:
+def test_the_default_stream_has_many_connections_at_once(site: Site) -> None:
     table = site.table()
     connections = [site.new_client(site.server).connect(table.default, NUMBERED) for _ in range(16)]
     for n in range(160):
@@ -73,8 +67,7 @@ def the_default_stream_has_many_connections_at_once(site: Site) -> None:
     table.has(range(160))
 
 
-@case
-def one_connection_writes_to_several_tables_and_each_reply_names_its_stream(site: Site) -> None:
+def test_one_connection_writes_to_several_tables_and_each_reply_names_its_stream(site: Site) -> None:
     targets = [(site.table(), NUMBERED), (site.table("size real, n bigint"), Shape(size="float", n="int32")), (site.table(), NUMBERED)]
     connection = targets[0][0].connect()
     for n in range(30):
@@ -87,8 +80,7 @@ def one_connection_writes_to_several_tables_and_each_reply_names_its_stream(site
         table.has(range(number, 30, 3))
 
 
-@case
-def a_descriptor_stays_in_force_when_the_table_changes(site: Site) -> None:
+def test_a_descriptor_stays_in_force_when_the_table_changes(site: Site) -> None:
     first, second = site.table(), site.table("note text, other date, n integer")
     connection = first.connect()
     accepted(connection.append(rows(0)))
@@ -99,8 +91,7 @@ def a_descriptor_stays_in_force_when_the_table_changes(site: Site) -> None:
     expect("rows", second.select("n, note"), [("1", "row"), ("2", "row")])
 
 
-@case
-def an_unknown_table_does_not_disturb_the_others_of_a_connection(site: Site) -> None:
+def test_an_unknown_table_does_not_disturb_the_others_of_a_connection(site: Site) -> None:
     table = site.table()
     connection = table.connect()
     for n, stream in enumerate((table.default, f"{table.path}_not/_default", table.default)):
@@ -112,8 +103,7 @@ def an_unknown_table_does_not_disturb_the_others_of_a_connection(site: Site) -> 
     table.has([0, 2])
 
 
-@case
-def a_new_descriptor_may_come_with_any_request(site: Site) -> None:
+def test_a_new_descriptor_may_come_with_any_request(site: Site) -> None:
     table = site.table()
     connection = table.connect("COMMITTED")
     connection.send(rows(0), 0)
@@ -125,8 +115,8 @@ def a_new_descriptor_may_come_with_any_request(site: Site) -> None:
     expect("rows", table.select("n, note"), [(str(n), "row") for n in range(3)])
 
 
-@case_for("write_stream={}", "write_location=projects/tests/locations/us", "parent={}", "name={}")
-def the_routing_header_may_be(site: Site, header: str) -> None:
+@pytest.mark.parametrize("header", ["write_stream={}", "write_location=projects/tests/locations/us", "parent={}", "name={}"])
+def test_the_routing_header_may_be(site: Site, header: str) -> None:
     table = site.table()
     client = site.new_client(site.server, [("x-goog-request-params", header.format(table.default))])
     stream = client.create(table.path, "COMMITTED")
@@ -134,8 +124,7 @@ def the_routing_header_may_be(site: Site, header: str) -> None:
     expect("row_count", client.finalize(client.get(stream).name), 1)
 
 
-@case
-def a_request_of_nearly_20_MiB_is_taken(site: Site) -> None:
+def test_a_request_of_nearly_20_MiB_is_taken(site: Site) -> None:
     table = site.table("n bigint, note text")
     connection = table.connect("COMMITTED")
     request = connection.request([{"n": n, "note": "x" * (MIB - 100)} for n in range(20)], 0)
@@ -144,8 +133,8 @@ def a_request_of_nearly_20_MiB_is_taken(site: Site) -> None:
     expect("what is there", site.sql(f"SELECT count(*), sum(length(note)) FROM {table}"), [("20", str(20 * (MIB - 100)))])
 
 
-@case_for("21", "30")
-def a_request_of_so_many_MiB_is_an_invalid_argument(site: Site, size: str) -> None:
+@pytest.mark.parametrize("size", ["21", "30"])
+def test_a_request_of_so_many_MiB_is_an_invalid_argument(site: Site, size: str) -> None:
     table = site.table("n bigint, note text")
     connection = table.connect("COMMITTED")
     refused(connection.append([{"n": n, "note": "x" * MIB} for n in range(int(size))], 0), "INVALID_ARGUMENT")
@@ -154,8 +143,7 @@ def a_request_of_so_many_MiB_is_an_invalid_argument(site: Site, size: str) -> No
     table.has([0])
 
 
-@case
-def pings_without_a_call_are_answered(site: Site) -> None:
+def test_pings_without_a_call_are_answered(site: Site) -> None:
     """gRPC's default is GOAWAY at the third ping within five minutes. Its Python does not let a test send pings, so these are frames of HTTP/2."""
     settings, ping, goaway = 4, 6, 7
 
@@ -176,8 +164,7 @@ def pings_without_a_call_are_answered(site: Site) -> None:
                     wire.sendall(frame(kind, 1, payload if kind == ping else b""))
 
 
-@case
-def an_idle_connection_is_closed_with_the_words_that_java_knows(site: Site) -> None:
+def test_an_idle_connection_is_closed_with_the_words_that_java_knows(site: Site) -> None:
     site.own_server({"ingest.idle_timeout": "3s"})
     table = site.table()
     stream, connection = table.open("COMMITTED")

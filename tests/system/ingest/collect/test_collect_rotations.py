@@ -1,8 +1,11 @@
 """The real logrotate turns logs in each of its ways, several times, while the collector is stopped."""
 import subprocess
 
+import pytest
 from collector import Collector, lines_in
 from local_cluster import LocalCluster
+
+pytestmark = pytest.mark.ci
 
 XZ = "compress\ncompresscmd /usr/bin/xz\ncompressext .xz\ncompressoptions -0"
 RULES = {
@@ -17,7 +20,7 @@ RULES = {
 }
 
 
-def lines_rotated_during_a_stop_arrive_once(cluster: LocalCluster) -> None:
+def test_lines_rotated_during_a_stop_arrive_once(cluster: LocalCluster) -> None:
     collector = Collector(cluster, "rotated", 'files = ["*/logs/app.log", "containers/*.log"]')
     logs = {name: collector.folder / name / ("pod" if name == "linked" else "logs") / "app.log" for name in RULES}
     for log in logs.values():

@@ -2,11 +2,12 @@
 import time
 
 import grpc
-from answers import accepted, fails
-from checks import expect
+import pytest
+from answers import accepted, expect, fails
 from place import NUMBERED, Site, rows
-from register import case
 from write_api import CHANNEL_OPTIONS, SERVICE, Client, Metadata, table_path
+
+pytestmark = pytest.mark.cluster("--secure", nodes=1)
 
 
 def secure_client(site: Site, metadata: Metadata) -> Client:
@@ -24,15 +25,13 @@ def table_for_ann(site: Site, name: str) -> str:
     return table_path(name)
 
 
-@case
-def a_user_with_a_token_writes_over_tls(site: Site) -> None:
+def test_a_user_with_a_token_writes_over_tls(site: Site) -> None:
     path, ann = table_for_ann(site, "written"), secure_client(site, [bearer(site, "ann")])
     accepted(ann.connect(ann.create(path, "COMMITTED"), NUMBERED).append(rows(0, 2), 0), 0)
     expect("rows", site.cluster.tusk("sql", "--csv", "-c", "SELECT n FROM written ORDER BY n").split(), ["n", "0", "1"])
 
 
-@case
-def without_a_true_token_nobody_is_known(site: Site) -> None:
+def test_without_a_true_token_nobody_is_known(site: Site) -> None:
     path, (key, token) = table_for_ann(site, "guarded"), bearer(site, "ann")
     for metadata in ([], [("x-tusk-user", "ann")], [(key, "Bearer nonsense")], [(key, token[:-6])]):
         client = secure_client(site, metadata)
@@ -41,19 +40,16 @@ def without_a_true_token_nobody_is_known(site: Site) -> None:
         fails(lambda client=client: client.connect(f"{path}/_default", NUMBERED).append(rows(0)), "UNAUTHENTICATED")
 
 
-@case
-def the_token_says_who_it_is_and_the_header_does_not(site: Site) -> None:
+def test_the_token_says_who_it_is_and_the_header_does_not(site: Site) -> None:
     path = table_for_ann(site, "claimed")
     fails(lambda: secure_client(site, [bearer(site, "bob"), ("x-tusk-user", "ann")]).create(path, "COMMITTED"), "PERMISSION_DENIED|UNAUTHENTICATED")
 
 
-@case
-def a_client_without_tls_gets_no_answer(site: Site) -> None:
+def test_a_client_without_tls_gets_no_answer(site: Site) -> None:
     fails(lambda: site.client.channel.unary_unary(SERVICE + "GetWriteStream")(b"", timeout=20), "UNAVAILABLE")
 
 
-@case
-def a_revoked_token_ends_a_connection_that_is_open(site: Site) -> None:
+def test_a_revoked_token_ends_a_connection_that_is_open(site: Site) -> None:
     path, (key, token) = table_for_ann(site, "revoked"), bearer(site, "ann")
     ann = secure_client(site, [(key, token)])
     connection = ann.connect(f"{path}/_default", NUMBERED)

@@ -1,13 +1,13 @@
 """Appends, their offsets and FinalizeWriteStream, on each kind of stream."""
-from answers import accepted, fails, refused
-from checks import expect
+import pytest
+from answers import accepted, expect, fails, refused
 from place import NUMBERED, Site, rows
-from register import case, case_for
 from write_api import KINDS
 
+pytestmark = pytest.mark.ci
 
-@case
-def the_default_stream_appends_and_tells_no_offset(site: Site) -> None:
+
+def test_the_default_stream_appends_and_tells_no_offset(site: Site) -> None:
     table = site.table()
     connection = table.connect()
     accepted(connection.append(rows(0, 3)))
@@ -16,8 +16,7 @@ def the_default_stream_appends_and_tells_no_offset(site: Site) -> None:
     table.has([0, 0, 1, 2])
 
 
-@case
-def the_default_stream_refuses_any_offset(site: Site) -> None:
+def test_the_default_stream_refuses_any_offset(site: Site) -> None:
     table = site.table()
     connection = table.connect()
     for offset in (0, 1, 5):
@@ -26,15 +25,14 @@ def the_default_stream_refuses_any_offset(site: Site) -> None:
     table.has([0])
 
 
-@case
-def the_default_stream_cannot_be_finalized(site: Site) -> None:
+def test_the_default_stream_cannot_be_finalized(site: Site) -> None:
     table = site.table()
     fails(lambda: site.client.finalize(table.default), "INVALID_ARGUMENT")
     accepted(table.connect().append(rows(0)))
 
 
-@case_for(*KINDS)
-def rows_without_an_offset_go_to_the_end_and_the_reply_says_where(site: Site, kind: str) -> None:
+@pytest.mark.parametrize("kind", KINDS)
+def test_rows_without_an_offset_go_to_the_end_and_the_reply_says_where(site: Site, kind: str) -> None:
     table = site.table()
     stream, connection = table.open(kind)
     accepted(connection.append(rows(0, 3)), 0)
@@ -44,8 +42,8 @@ def rows_without_an_offset_go_to_the_end_and_the_reply_says_where(site: Site, ki
     table.has(range(5))
 
 
-@case_for(*KINDS)
-def rows_at_the_next_offset_are_appended(site: Site, kind: str) -> None:
+@pytest.mark.parametrize("kind", KINDS)
+def test_rows_at_the_next_offset_are_appended(site: Site, kind: str) -> None:
     table = site.table()
     stream, connection = table.open(kind)
     accepted(connection.append(rows(0, 3), 0), 0)
@@ -54,8 +52,8 @@ def rows_at_the_next_offset_are_appended(site: Site, kind: str) -> None:
     table.has(range(5))
 
 
-@case_for(*KINDS)
-def an_offset_too_low_writes_nothing_even_if_the_rows_reach_beyond_the_end(site: Site, kind: str) -> None:
+@pytest.mark.parametrize("kind", KINDS)
+def test_an_offset_too_low_writes_nothing_even_if_the_rows_reach_beyond_the_end(site: Site, kind: str) -> None:
     table = site.table()
     stream, connection = table.open(kind)
     accepted(connection.append(rows(0, 3), 0), 0)
@@ -66,8 +64,8 @@ def an_offset_too_low_writes_nothing_even_if_the_rows_reach_beyond_the_end(site:
     table.has(range(3))
 
 
-@case_for(*KINDS)
-def an_offset_too_high_writes_nothing_and_the_connection_goes_on(site: Site, kind: str) -> None:
+@pytest.mark.parametrize("kind", KINDS)
+def test_an_offset_too_high_writes_nothing_and_the_connection_goes_on(site: Site, kind: str) -> None:
     table = site.table()
     stream, connection = table.open(kind)
     refused(connection.append(rows(1), 1), "OUT_OF_RANGE", "OFFSET_OUT_OF_RANGE", "expected offset 0, received 1")
@@ -80,8 +78,8 @@ def an_offset_too_high_writes_nothing_and_the_connection_goes_on(site: Site, kin
     table.has(range(4))
 
 
-@case_for(*KINDS)
-def a_finalized_stream_takes_no_more_rows(site: Site, kind: str) -> None:
+@pytest.mark.parametrize("kind", KINDS)
+def test_a_finalized_stream_takes_no_more_rows(site: Site, kind: str) -> None:
     table = site.table()
     stream, connection = table.open(kind)
     accepted(connection.append(rows(0, 2), 0), 0)
@@ -93,13 +91,12 @@ def a_finalized_stream_takes_no_more_rows(site: Site, kind: str) -> None:
     table.has(range(2) if kind == "COMMITTED" else [])
 
 
-@case_for(*KINDS)
-def a_stream_without_rows_can_be_finalized(site: Site, kind: str) -> None:
+@pytest.mark.parametrize("kind", KINDS)
+def test_a_stream_without_rows_can_be_finalized(site: Site, kind: str) -> None:
     expect("row_count", site.client.finalize(site.table().stream(kind)), 0)
 
 
-@case
-def offsets_too_low_and_too_high_and_none_follow_each_other_on_one_connection(site: Site) -> None:
+def test_offsets_too_low_and_too_high_and_none_follow_each_other_on_one_connection(site: Site) -> None:
     table = site.table()
     connection = table.connect("COMMITTED")
     accepted(connection.append(rows(0, 3), 0), 0)
@@ -111,8 +108,7 @@ def offsets_too_low_and_too_high_and_none_follow_each_other_on_one_connection(si
     table.has(range(4))
 
 
-@case
-def each_stream_of_a_table_counts_for_itself(site: Site) -> None:
+def test_each_stream_of_a_table_counts_for_itself(site: Site) -> None:
     table = site.table()
     connections = [table.connect("COMMITTED") for _ in range(3)]
     for offset in range(3):

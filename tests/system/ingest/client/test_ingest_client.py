@@ -1,4 +1,4 @@
-"""What tests/system/ingest/client/run runs."""
+"""The C++ client of `tusk ingest`, and `tusk ingest load`, on a cluster with TLS and tokens."""
 import base64
 import bz2
 import gzip
@@ -7,16 +7,25 @@ import pathlib
 import random
 import ssl
 import subprocess
-import sys
 import time
 import urllib.request
+from collections.abc import Iterator
 
-from collector import IngestServer, options_of, run_cases
+import pytest
+from collector import IngestServer, ingest_cluster
 from local_cluster import LocalCluster
 from waiting import wait_until
 
+pytestmark = pytest.mark.ci
+
 READINGS = "(id bigint, sensor varchar(8), taken timestamptz, celsius double precision)"
 SALES = "(id int NOT NULL, name text, sum numeric(8,2), day date, note text DEFAULT 'none')"
+
+
+@pytest.fixture(scope="module")
+def cluster() -> Iterator[LocalCluster]:
+    with ingest_cluster("--secure") as started:
+        yield started
 
 
 class SecureServer(IngestServer):
@@ -62,7 +71,7 @@ def counts(cluster: LocalCluster, table: str) -> str:
     return cluster.csv_rows(f"SELECT count(*), count(DISTINCT id) FROM {table}")[0]
 
 
-def structs_arrive_once_through_a_quota_and_a_kill_of_the_server(cluster: LocalCluster) -> None:
+def test_structs_arrive_once_through_a_quota_and_a_kill_of_the_server(cluster: LocalCluster) -> None:
     cluster.csv_rows(f"CREATE TABLE readings {READINGS} WITH (ingest_rate = '2m')")
     with SecureServer(cluster) as server:
         writer = begin(cluster, "write_readings", "readings", 200_000)
@@ -74,7 +83,7 @@ def structs_arrive_once_through_a_quota_and_a_kill_of_the_server(cluster: LocalC
     assert cluster.csv_rows("SELECT * FROM readings WHERE id IN (1, 1230) ORDER BY id") == ["1,s1,2026-01-01 00:00:00.001+00,-9.5", "1230,s230,2026-01-01 00:00:01.23+00,"]
 
 
-def pending_streams_are_committed_together_without_the_structs_that_do_not_fit(cluster: LocalCluster) -> None:
+def test_pending_streams_are_committed_together_without_the_structs_that_do_not_fit(cluster: LocalCluster) -> None:
     cluster.csv_rows("CREATE TABLE narrow (id int, sensor varchar(3), taken timestamp, celsius real DEFAULT 99, unit text DEFAULT 'C')")
     with SecureServer(cluster):
         said = end(begin(cluster, "write_readings", "narrow", 102, "pending"))
@@ -84,7 +93,7 @@ def pending_streams_are_committed_together_without_the_structs_that_do_not_fit(c
     assert cluster.csv_rows("SELECT * FROM narrow WHERE id = 10") == ["10,s10,2026-01-01 00:00:00.01,,C"]
 
 
-def a_token_says_who_writes_and_an_absent_server_is_named(cluster: LocalCluster) -> None:
+def test_a_token_says_who_writes_and_an_absent_server_is_named(cluster: LocalCluster) -> None:
     cluster.csv_rows(f"CREATE TABLE private {READINGS}")
     cluster.tusk("security", "token", "ann", "--file", cluster.scratch / "ann.token")
     with SecureServer(cluster):
@@ -94,7 +103,7 @@ def a_token_says_who_writes_and_an_absent_server_is_named(cluster: LocalCluster)
     assert f"no answer from tusk ingest at {cluster.subnet}.250:9060" in said, said
 
 
-def files_of_every_form_give_the_same_rows_and_are_loaded_once(cluster: LocalCluster) -> None:
+def test_files_of_every_form_give_the_same_rows_and_are_loaded_once(cluster: LocalCluster) -> None:
     cluster.csv_rows(f"CREATE TABLE sales {SALES}")
     plain = 'id,name,sum,day\n1,"Müller, A.",1234.5,2026-12-31\n2,,-7.25,2026-02-01\n'
     sheet = "Sales;;;\r\n\r\nID;Name;Sum;Day;\r\n1;Müller, A.;1.234,50;31.12.2026;\r\n;;;;\r\n2;;-7,25;1.2.2026;\r\n"
@@ -110,7 +119,7 @@ def files_of_every_form_give_the_same_rows_and_are_loaded_once(cluster: LocalClu
     assert cluster.csv_rows("SELECT *, count(*) FROM sales GROUP BY 1, 2, 3, 4, 5 ORDER BY 1") == ['1,"Müller, A.",1234.50,2026-12-31,none,10', "2,,-7.25,2026-02-01,none,10"]
 
 
-def bad_rows_are_named_by_file_and_line_and_nothing_is_loaded(cluster: LocalCluster) -> None:
+def test_bad_rows_are_named_by_file_and_line_and_nothing_is_loaded(cluster: LocalCluster) -> None:
     cluster.csv_rows(f"CREATE TABLE strict {SALES}")
     cluster.csv_rows(f"CREATE TABLE lettered {SALES} WITH (dead_letters = true)")
     good = saved(cluster, "good.jsonl", b'{"id":1}\n' * 200_000)
@@ -126,7 +135,7 @@ def bad_rows_are_named_by_file_and_line_and_nothing_is_loaded(cluster: LocalClus
     assert (counts(cluster, "strict"), counts(cluster, "lettered")) == ("0,0", "1,1")
 
 
-def kill_loads(cluster: LocalCluster, chance: random.Random) -> None:
+def test_a_load_goes_on_after_kills_of_itself_and_the_server(cluster: LocalCluster, rng: random.Random) -> None:
     count = 60_000
     cluster.csv_rows("CREATE TABLE killed (id int, text text) WITH (ingest_rate = '2m')")
     rows = saved(cluster, "rows.csv", b"id,text\n" + b"".join(b"%d,%s\n" % (n, b"x" * 100) for n in range(count)))
@@ -143,29 +152,14 @@ def kill_loads(cluster: LocalCluster, chance: random.Random) -> None:
         wait_until(server.rows, "rows arrive")
         kill(loader)
         loader = begin(cluster, "tusk", *words)
-        time.sleep(chance.uniform(0.1, 0.5))
+        time.sleep(rng.uniform(0.1, 0.5))
         server.kill()
         server.start()
         wait_until(lambda: loader.poll() is not None or not state.read_text().endswith("writing\n"), "the load has sent its rows", interval=0.0005)
-        time.sleep(chance.uniform(0, 0.002))
+        time.sleep(rng.uniform(0, 0.002))
         kill(loader)  # around its commit
         told = json.loads(end(begin(cluster, "tusk", *words)))
         assert (told["rows"], told["rows_sent_before"]) == (count, count), told
         state.write_text(state.read_text().replace("done\n", "committing\n"))  # as if the commit's answer had been lost
         assert json.loads(end(begin(cluster, "tusk", *words)))["rows"] == count
     assert counts(cluster, "killed") == f"{count},{count}"
-
-
-def main() -> int:
-    given = options_of("tests/system/ingest/client/run", "127.0.86").parse_args()
-
-    def a_load_goes_on_after_kills_of_itself_and_the_server(cluster: LocalCluster) -> None:
-        kill_loads(cluster, random.Random(given.seed))
-
-    return run_cases([structs_arrive_once_through_a_quota_and_a_kill_of_the_server, pending_streams_are_committed_together_without_the_structs_that_do_not_fit,
-                      a_token_says_who_writes_and_an_absent_server_is_named, files_of_every_form_give_the_same_rows_and_are_loaded_once,
-                      bad_rows_are_named_by_file_and_line_and_nothing_is_loaded, a_load_goes_on_after_kills_of_itself_and_the_server], given, "--secure")
-
-
-if __name__ == "__main__":
-    sys.exit(main())

@@ -2,7 +2,7 @@
 import time
 from pathlib import Path
 
-import selection
+import pytest
 from imports import APPEND, MERGE, MODIFIED, PostgresImports
 from local_cluster import seeded_random
 from postgres_server import PASSWORD
@@ -12,6 +12,7 @@ from waiting import wait_until
 class Imports(PostgresImports):
     target = ("--hive-import",)
 
+    @pytest.mark.ci
     def test_values_of_every_type_arrive_equal(self):
         values = {"boolean": "t", "smallint": "-32768", "bigint": "9223372036854775807", "real": "1.2345678", "float8": "NaN", "numeric(10,2)": "1.5",
                   "numeric": "0.12345678901234567", "numeric(50,25)": "0.1234567890123456789012345", "text": "ä,\\N", "varchar(3)": "", "char(3)": "a",
@@ -181,6 +182,7 @@ class Imports(PostgresImports):
         self.assertIn("give its schema with --schema", self.refused("app._migrations"))
         self.assertIn("--exclude-tables", self.cluster.refused(*self.command("--schema", "app", tool="import-all-tables")))
 
+    @pytest.mark.ci
     def test_odbc_reads_the_same_rows(self):
         self.source.query("""CREATE TABLE bridged (id bigint PRIMARY KEY, ok boolean, f float8, r real, n numeric(12,3), t text, b bytea, d date, at timestamp, u uuid);
             INSERT INTO bridged VALUES (1, true, 0.1 + 0.2::float8, 1.2345678, -1.5, repeat('ä', 9000), decode(repeat('00ff10', 9000), 'hex'), '2026-01-02',
@@ -212,7 +214,3 @@ class Imports(PostgresImports):
         self.assertIn('"t" does not exist', self.cluster.refused(*self.command("--table", "t", login=("--password-file", f"file://{local}"))))
         self.assertIn("rows imported", self.cluster.output("setsid", "-w", self.cluster.program("tusk"), *self.command("--table", "pg_am", "--hive-table", "am", login=("-P",)),
                                                            stdin=PASSWORD + "\n"))
-
-
-if __name__ == "__main__":
-    selection.main()

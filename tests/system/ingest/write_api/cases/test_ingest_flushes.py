@@ -1,9 +1,10 @@
 """FlushRows."""
 import grpc
-from answers import accepted, fails, refusal_of_call
-from checks import expect
+import pytest
+from answers import accepted, expect, fails, refusal_of_call
 from place import Site, Table, rows
-from register import case, case_for
+
+pytestmark = pytest.mark.ci
 
 
 def buffered(site: Site, count: int) -> tuple[Table, str]:
@@ -13,8 +14,7 @@ def buffered(site: Site, count: int) -> tuple[Table, str]:
     return table, stream
 
 
-@case
-def rows_are_read_up_to_and_including_the_offset(site: Site) -> None:
+def test_rows_are_read_up_to_and_including_the_offset(site: Site) -> None:
     table, stream = buffered(site, 10)
     table.has([])
     for offset in (0, 4, 9):
@@ -22,8 +22,7 @@ def rows_are_read_up_to_and_including_the_offset(site: Site) -> None:
         table.has(range(offset + 1))
 
 
-@case
-def a_flush_reaches_over_several_appends_and_into_one(site: Site) -> None:
+def test_a_flush_reaches_over_several_appends_and_into_one(site: Site) -> None:
     table = site.table()
     stream, connection = table.open("BUFFERED")
     for offset in range(0, 12, 3):
@@ -36,8 +35,7 @@ def a_flush_reaches_over_several_appends_and_into_one(site: Site) -> None:
     table.has(range(14))
 
 
-@case
-def rows_that_are_flushed_again_are_there_once(site: Site) -> None:
+def test_rows_that_are_flushed_again_are_there_once(site: Site) -> None:
     table, stream = buffered(site, 5)
     site.client.flush(stream, 3)
     table.has(range(4))
@@ -49,23 +47,20 @@ def rows_that_are_flushed_again_are_there_once(site: Site) -> None:
     table.has(range(4))
 
 
-@case
-def a_flush_beyond_the_end_shows_nothing(site: Site) -> None:
+def test_a_flush_beyond_the_end_shows_nothing(site: Site) -> None:
     table, stream = buffered(site, 5)
     fails(lambda: site.client.flush(stream, 5), "OUT_OF_RANGE", None, "is beyond the end of the stream")
     fails(lambda: site.client.flush(table.stream("BUFFERED"), 0), "OUT_OF_RANGE", None, "is beyond the end of the stream")
     table.has([])
 
 
-@case
-def a_flush_to_a_negative_offset_shows_nothing(site: Site) -> None:
+def test_a_flush_to_a_negative_offset_shows_nothing(site: Site) -> None:
     table, stream = buffered(site, 5)
     fails(lambda: site.client.flush(stream, -2), "INVALID_ARGUMENT|OUT_OF_RANGE")
     table.has([])
 
 
-@case
-def rows_that_were_not_flushed_before_the_finalize_stay_hidden(site: Site) -> None:
+def test_rows_that_were_not_flushed_before_the_finalize_stay_hidden(site: Site) -> None:
     table, stream = buffered(site, 5)
     site.client.flush(stream, 1)
     expect("row_count", site.client.finalize(stream), 5)
@@ -73,8 +68,8 @@ def rows_that_were_not_flushed_before_the_finalize_stay_hidden(site: Site) -> No
     table.has(range(2))
 
 
-@case_for("default", "COMMITTED", "PENDING")
-def other_streams_cannot_be_flushed(site: Site, kind: str) -> None:
+@pytest.mark.parametrize("kind", ["default", "COMMITTED", "PENDING"])
+def test_other_streams_cannot_be_flushed(site: Site, kind: str) -> None:
     table = site.table()
     stream, connection = table.open(kind)
     accepted(connection.append(rows(0, 2)), None if kind == "default" else 0)

@@ -3,10 +3,9 @@ import time
 from collections.abc import Iterator
 
 import grpc
-from answers import Refusal, accepted, fails, refusal_of_call, refused
-from checks import expect
+import pytest
+from answers import Refusal, accepted, expect, fails, refusal_of_call, refused
 from place import BAD, NUMBERED, Site, rows
-from register import case, case_for
 from shapes import Row
 from waiting import wait_until
 from write_api import DEADLINE, SERVICE, Connection, Reply
@@ -30,8 +29,8 @@ def exhaust(connection: Connection) -> tuple[int, Refusal]:
     raise AssertionError("8 MB were taken under a quota of 100k a second")
 
 
-@case_for("WITH", "ALTER TABLE", "ingest.table_rate", "ingest.user_rate")
-def too_much_is_refused_before_it_is_written_and_taken_once_after_the_wait(site: Site, way: str) -> None:
+@pytest.mark.parametrize("way", ["WITH", "ALTER TABLE", "ingest.table_rate", "ingest.user_rate"])
+def test_too_much_is_refused_before_it_is_written_and_taken_once_after_the_wait(site: Site, way: str) -> None:
     if way.startswith("ingest."):
         site.own_server({way: "100k"})
     table = site.table(WIDE, "WITH (ingest_rate = '100k')" if way == "WITH" else "")
@@ -47,8 +46,7 @@ def too_much_is_refused_before_it_is_written_and_taken_once_after_the_wait(site:
     table.has(range(taken + 1))
 
 
-@case
-def the_quota_of_a_table_holds_for_all_its_streams_and_for_no_other_table(site: Site) -> None:
+def test_the_quota_of_a_table_holds_for_all_its_streams_and_for_no_other_table(site: Site) -> None:
     limited, free = site.table(WIDE, "WITH (ingest_rate = '100k')"), site.table(WIDE)
     connections, other = [limited.connect() for _ in range(10)], free.connect()
     begin = time.monotonic()
@@ -63,8 +61,7 @@ def the_quota_of_a_table_holds_for_all_its_streams_and_for_no_other_table(site: 
     free.has(range(10))
 
 
-@case
-def the_quota_of_a_user_holds_for_no_other(site: Site) -> None:
+def test_the_quota_of_a_user_holds_for_no_other(site: Site) -> None:
     site.own_server({"ingest.user_rate": "100k"})
     table = site.table(WIDE)
     site.sql(f"GRANT INSERT ON {table} TO ann, bob")
@@ -75,16 +72,14 @@ def the_quota_of_a_user_holds_for_no_other(site: Site) -> None:
     accepted(connection.append(heavy(0) * 2))
 
 
-@case
-def a_request_larger_than_a_second_of_the_quota_is_not_refused_for_ever(site: Site) -> None:
+def test_a_request_larger_than_a_second_of_the_quota_is_not_refused_for_ever(site: Site) -> None:
     table = site.table(WIDE, "WITH (ingest_rate = '30k')")
     connection = table.connect()
     wait_until(lambda: not connection.append(heavy(0)).HasField("error"), "it is taken")
     table.has([0])
 
 
-@case
-def a_rate_that_is_no_size_is_refused_by_sql(site: Site) -> None:
+def test_a_rate_that_is_no_size_is_refused_by_sql(site: Site) -> None:
     answer = site.ask("CREATE TABLE fast (n bigint) WITH (ingest_rate = 'fast')")
     assert answer.sqlstate and "ingest_rate" in answer.message, answer
 
@@ -99,8 +94,7 @@ def no_room(connection: Connection, n: int) -> Refusal:
     return refusal
 
 
-@case
-def full_disks_are_told_and_the_stream_goes_on_when_there_is_room(site: Site) -> None:
+def test_full_disks_are_told_and_the_stream_goes_on_when_there_is_room(site: Site) -> None:
     server, table, file = site.own_server({"dfs.client_timeout": "3s"}), site.table(), site.cluster.directory / "tusk.toml"
     (stream, connection), usual = table.open("COMMITTED"), file.read_text()
     accepted(connection.append(rows(0), 0), 0)
@@ -123,8 +117,7 @@ def full_disks_are_told_and_the_stream_goes_on_when_there_is_room(site: Site) ->
     table.has(range(2))
 
 
-@case
-def a_full_space_quota_is_told_and_the_stream_goes_on_when_there_is_room(site: Site) -> None:
+def test_a_full_space_quota_is_told_and_the_stream_goes_on_when_there_is_room(site: Site) -> None:
     table = site.table()
     stream, connection = table.open("COMMITTED")
     accepted(connection.append(rows(0), 0), 0)
@@ -137,8 +130,7 @@ def a_full_space_quota_is_told_and_the_stream_goes_on_when_there_is_room(site: S
     table.has(range(2))
 
 
-@case
-def a_table_has_only_so_many_active_streams(site: Site) -> None:
+def test_a_table_has_only_so_many_active_streams(site: Site) -> None:
     """A pending one is active until it is committed, the others until they are finalized."""
     site.own_server({"ingest.max_streams": "3"})
     table = site.table()
@@ -154,8 +146,7 @@ def a_table_has_only_so_many_active_streams(site: Site) -> None:
     table.stream("COMMITTED")
 
 
-@case
-def an_unused_stream_is_forgotten_and_a_used_one_is_not(site: Site) -> None:
+def test_an_unused_stream_is_forgotten_and_a_used_one_is_not(site: Site) -> None:
     site.own_server({"ingest.stream_expiry": "5s", "ingest.move_interval": "200ms", "ingest.max_streams": "2"})
     table = site.table()
     (unused, first), used, taken = table.open("PENDING"), table.connect("COMMITTED"), []
@@ -175,8 +166,7 @@ def an_unused_stream_is_forgotten_and_a_used_one_is_not(site: Site) -> None:
     table.has(range(len(taken) + 1))
 
 
-@case
-def a_client_that_reads_no_replies_is_not_read_from_and_slows_nobody(site: Site) -> None:
+def test_a_client_that_reads_no_replies_is_not_read_from_and_slows_nobody(site: Site) -> None:
     table, sent = site.table(), 0
     other = table.connect("COMMITTED")
     request = table.connect().request([BAD] * 1000).SerializeToString()  # whose reply is long, and soon fills all buffers

@@ -4,10 +4,19 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 
 import grpc
-from answers import accepted, committed, fails, not_committed, refusal_of_call, refused
-from checks import expect
+import pytest
+from answers import (
+    accepted,
+    committed,
+    expect,
+    fails,
+    not_committed,
+    refusal_of_call,
+    refused,
+)
 from place import NUMBERED, Site, Table, rows
-from register import case, case_for
+
+pytestmark = pytest.mark.ci
 
 
 def pending(table: Table, first: int, count: int, finalized: bool = True) -> str:
@@ -19,8 +28,7 @@ def pending(table: Table, first: int, count: int, finalized: bool = True) -> str
     return stream
 
 
-@case
-def streams_are_committed_together_when_all_are_finalized_and_once(site: Site) -> None:
+def test_streams_are_committed_together_when_all_are_finalized_and_once(site: Site) -> None:
     table = site.table()
     first, second = pending(table, 0, 3), pending(table, 3, 2, finalized=False)
     not_committed(site.client.commit(table.path, [first, second]), {second: "INVALID_STREAM_STATE"})
@@ -33,8 +41,7 @@ def streams_are_committed_together_when_all_are_finalized_and_once(site: Site) -
     table.has(range(5))
 
 
-@case
-def a_stream_that_was_committed_before_keeps_the_others_out(site: Site) -> None:
+def test_a_stream_that_was_committed_before_keeps_the_others_out(site: Site) -> None:
     table = site.table()
     first, second = pending(table, 0, 3), pending(table, 3, 2)
     committed(site.client.commit(table.path, [first]))
@@ -44,8 +51,8 @@ def a_stream_that_was_committed_before_keeps_the_others_out(site: Site) -> None:
     table.has(range(5))
 
 
-@case_for("default", "COMMITTED", "BUFFERED")
-def other_kinds_of_streams_cannot_be_committed(site: Site, kind: str) -> None:
+@pytest.mark.parametrize("kind", ["default", "COMMITTED", "BUFFERED"])
+def test_other_kinds_of_streams_cannot_be_committed(site: Site, kind: str) -> None:
     table = site.table()
     good, other = pending(table, 0, 3), table.stream(kind)
     if kind != "default":
@@ -54,16 +61,14 @@ def other_kinds_of_streams_cannot_be_committed(site: Site, kind: str) -> None:
     table.has([])
 
 
-@case
-def an_unknown_stream_keeps_the_others_out(site: Site) -> None:
+def test_an_unknown_stream_keeps_the_others_out(site: Site) -> None:
     table = site.table()
     unknown = f"{table.path}/streams/unknown"
     not_committed(site.client.commit(table.path, [pending(table, 0, 3), unknown]), {unknown: "STREAM_NOT_FOUND"})
     table.has([])
 
 
-@case
-def streams_of_two_tables_are_not_committed_together(site: Site) -> None:
+def test_streams_of_two_tables_are_not_committed_together(site: Site) -> None:
     table, other = site.table(), site.table()
     own, foreign = pending(table, 0, 3), pending(other, 0, 3)
     try:
@@ -76,8 +81,7 @@ def streams_of_two_tables_are_not_committed_together(site: Site) -> None:
     other.has([])
 
 
-@case
-def a_stream_that_is_named_twice_gives_its_rows_once_at_most(site: Site) -> None:
+def test_a_stream_that_is_named_twice_gives_its_rows_once_at_most(site: Site) -> None:
     table = site.table()
     stream = pending(table, 0, 3)
     try:
@@ -87,13 +91,11 @@ def a_stream_that_is_named_twice_gives_its_rows_once_at_most(site: Site) -> None
     table.has(range(3) if done else [])
 
 
-@case
-def a_commit_of_no_streams_is_refused(site: Site) -> None:
+def test_a_commit_of_no_streams_is_refused(site: Site) -> None:
     fails(lambda: site.client.commit(site.table().path, []), "INVALID_ARGUMENT")
 
 
-@case
-def a_stream_without_rows_can_be_committed(site: Site) -> None:
+def test_a_stream_without_rows_can_be_committed(site: Site) -> None:
     table = site.table()
     empty = table.stream("PENDING")
     site.client.finalize(empty)
@@ -101,8 +103,7 @@ def a_stream_without_rows_can_be_committed(site: Site) -> None:
     table.has(range(2))
 
 
-@case
-def a_committed_stream_tells_its_time_and_takes_no_rows(site: Site) -> None:
+def test_a_committed_stream_tells_its_time_and_takes_no_rows(site: Site) -> None:
     table = site.table()
     stream = pending(table, 0, 2)
     assert not site.client.get(stream).HasField("commit_time")
@@ -113,8 +114,7 @@ def a_committed_stream_tells_its_time_and_takes_no_rows(site: Site) -> None:
     expect("row_count", site.client.finalize(stream), 2)
 
 
-@case
-def of_several_commits_of_the_same_streams_at_once_one_succeeds(site: Site) -> None:
+def test_of_several_commits_of_the_same_streams_at_once_one_succeeds(site: Site) -> None:
     table = site.table()
     streams = [pending(table, 2 * number, 2) for number in range(3)]
     with ThreadPoolExecutor(6) as pool:
@@ -123,8 +123,7 @@ def of_several_commits_of_the_same_streams_at_once_one_succeeds(site: Site) -> N
     table.has(range(6))
 
 
-@case
-def readers_see_all_of_a_hundred_streams_or_none(site: Site) -> None:
+def test_readers_see_all_of_a_hundred_streams_or_none(site: Site) -> None:
     table = site.table()
     with ThreadPoolExecutor(8) as pool:
         streams = list(pool.map(lambda number: pending(table, 2 * number, 2), range(100)))
@@ -135,8 +134,7 @@ def readers_see_all_of_a_hundred_streams_or_none(site: Site) -> None:
     table.has(range(200))
 
 
-@case
-def a_commit_of_more_than_a_segment_of_the_log_is_whole_too(site: Site) -> None:
+def test_a_commit_of_more_than_a_segment_of_the_log_is_whole_too(site: Site) -> None:
     table, streams = site.table("n bigint, note text"), []
     note = "x" * 100_000
     for first in (0, 1400):  # 280 MB; a segment, and one move to Parquet, has 256 MiB
