@@ -3,7 +3,10 @@ import json
 import re
 import unittest
 
+import pytest
 from local_cluster import LocalCluster
+
+pytestmark = pytest.mark.ci
 
 # These keep the verbs, units and output of the programs whose place they take.
 BORROWED = {"dfs", "fs", "dfsadmin", "distcp", "debug", "storagepolicies", "lsSnapshot", "lsSnapshottableDir", "hive", "pig", "mahout", "oozie", "sqoop"}

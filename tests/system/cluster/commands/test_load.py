@@ -4,8 +4,11 @@ import json
 import subprocess
 import unittest
 
+import pytest
 from local_cluster import LocalCluster
 from waiting import wait_until
+
+pytestmark = pytest.mark.ci
 
 HEADER, ROWS = "item,day,weight\n", "bolt,2026-01-31,2.5\nnut,2026-02-01,1200\n"
 COLUMNS = [{"name": "item", "type": "text"}, {"name": "day", "type": "date"}, {"name": "weight", "type": "double precision"}]

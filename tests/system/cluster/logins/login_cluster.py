@@ -3,7 +3,7 @@ import json
 import unittest
 
 from kerberos_realm import REALM, KerberosRealm
-from local_cluster import SUBNET, LocalCluster, set_flags
+from local_cluster import LocalCluster, set_flags
 
 PRINCIPAL = f"nn/_HOST@{REALM}"
 
@@ -21,7 +21,7 @@ class LoginTest(unittest.TestCase):
         cls.keytab = cls.realm.keytab("tusk", "HTTP/elsewhere")
         settings = {"login.kerberos_keytab": str(cls.keytab), "login.kerberos_principal": PRINCIPAL, "login.hadoop_protection": "privacy",
                     "login.proxy_users": "hue for ann from 127.0.0.0/8; far for * from 10.0.0.0/8"} | cls.settings()
-        cls.cluster = LocalCluster("--secure", *set_flags(settings), masters=cls.masters, subnet=SUBNET)
+        cls.cluster = LocalCluster("--secure", *set_flags(settings), masters=cls.masters)
         cls.cluster.env |= cls.realm.env
         cls.enterClassContext(cls.cluster)
         cls.urls = {name: process["url"].replace("http:", "https:").rstrip("/") for name, process in cls.cluster.processes().items() if process.get("url")}

@@ -10,7 +10,7 @@ import time
 from pathlib import Path
 
 import maven
-import selection
+import pytest
 from apache_hadoop import client_libraries, write_configuration
 from login_cluster import PRINCIPAL, LoginTest
 from waiting import wait_until
@@ -69,6 +69,7 @@ class HadoopTest(LoginTest):
 
 
 class Kerberos(HadoopTest):
+    @pytest.mark.ci
     def test_tickets_proxy_users_and_the_life_of_a_token(self):
         java = self.java(self.kerberos_files(), self.realm.ticket("ann"))
         self.assertEqual(java("copy /user/ann/java"), "ann")
@@ -197,7 +198,3 @@ class ThreeMasters(HadoopTest):
         cluster.tusk("security", "revoke", "--file", self.token_files("ann") / "tokens")
         self.assertIn("revoked", java("count /user/ann"))
         wait_until(lambda: java("sync 1") != "ok", "the end of the data connection", 10)
-
-
-if __name__ == "__main__":
-    selection.main(verbosity=2)

@@ -2,7 +2,7 @@
 import base64
 import io
 
-import selection
+import pytest
 from apache_spark import spark_session
 from kerberos_realm import REALM
 from login_cluster import LoginTest
@@ -49,6 +49,7 @@ class Metastore(LoginTest):
             return TokenTransport(socket, "default", "null", "DIGEST-MD5", username=name, password=password + password_suffix, qops=[b"auth"])
         return self.enterContext(connect(self.host, wrap=wrap))
 
+    @pytest.mark.ci
     def test_users_see_and_change_only_what_sql_allows(self):
         ann, bob = self.log_in("ann"), self.log_in("bob")
         ann.create_table(text_table("shop", "t", "n int"))
@@ -65,6 +66,7 @@ class Metastore(LoginTest):
         bob.create_table(text_table("default", "claimed"))
         self.assertEqual(bob.get_table("default", "claimed").owner, "bob")
 
+    @pytest.mark.ci
     def test_a_client_without_a_valid_login_is_told_why(self):
         with connect(self.host) as plain:
             self.assertRaisesRegex(MetaException, "sasl.enabled=true", plain.set_ugi, "ann", [])
@@ -74,6 +76,7 @@ class Metastore(LoginTest):
         self.cluster.tusk("security", "revoke", "--file", "leaver/tokens")
         self.assertRaisesRegex(MetaException, "revoked", wait_until, lambda: not leaver.get_all_databases(), "the revocation")
 
+    @pytest.mark.ci
     def test_a_ticket_logs_in(self):
         command = ("hive", "--import", f"thrift://{self.host}", "--principal", f"hive/_HOST@{REALM}", "--map", f"hdfs://{self.cluster.setting('dfs.namenode_address')}=/")
         self.assertIn("kinit", self.cluster.refused(*command))
@@ -86,7 +89,3 @@ class Metastore(LoginTest):
         with spark_session(self.cluster.scratch, {}, {"HADOOP_CONF_DIR": str(site), "HADOOP_TOKEN_FILE_LOCATION": str(site / "tokens")}) as spark:
             self.assertEqual(spark("CREATE DATABASE own", "CREATE TABLE own.t AS TABLE shop.secret", "TABLE own.t"), [(1,)])
             spark("DROP DATABASE own CASCADE")
-
-
-if __name__ == "__main__":
-    selection.main(verbosity=2)

@@ -7,7 +7,6 @@ from unittest import mock
 from xml.etree import ElementTree
 
 import maven
-import selection
 from apache_hadoop import (
     RealHdfs,
     free_address,
@@ -163,7 +162,3 @@ class Migration(LoginTest):
         self.assertEqual(done["ann"].returncode, 0, done["ann"].stderr)
         self.assertEqual(cluster.tusk("dfs", "-cat", "/data/warehouse/ann/part-*"), LENGTHS)
         self.assertRegex(done["bob"].stderr, "(?i)permission denied")
-
-
-if __name__ == "__main__":
-    selection.main(verbosity=2)

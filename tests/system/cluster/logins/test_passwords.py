@@ -12,7 +12,7 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 
 import jwt
-import selection
+import pytest
 from apache_hadoop import free_address
 from cryptography.hazmat.primitives.asymmetric import ec, rsa
 from login_cluster import LoginTest
@@ -46,6 +46,7 @@ class Ldap(LoginTest):
         wait_until(lambda: socket.create_connection(tuple(address.split(":"))).close() is None, "slapd", retry_on=(OSError,))
         return settings | {"login.ldap_url": url, "login.ldap_user": "cn={user},o=test"}
 
+    @pytest.mark.ci
     def test_only_the_right_password_logs_in(self):
         self.assertEqual(self.web_user("-u", "ann:secret"), "ann")
         self.assertEqual(self.web_user("-u", "a+b:secret"), "a+b")
@@ -101,6 +102,7 @@ class Jwt(LoginTest):
         listed = [jwt.get_algorithm_by_name(name).to_jwk(key.public_key(), as_dict=True) | {"kid": name} for name, key in keys.items()]
         (self.realm.root / "public/keys").write_text(json.dumps({"keys": listed}))
 
+    @pytest.mark.ci
     def test_claims_algorithms_and_rotated_keys(self):
         now = int(time.time())
 
@@ -127,7 +129,3 @@ class Jwt(LoginTest):
         self.publish({"RS256": later})
         wait_until(lambda: bearer(signed(later)) == "ann", "the new key", interval=0.5)
         self.assertRegex(bearer(signed(key)), "^401")
-
-
-if __name__ == "__main__":
-    selection.main(verbosity=2)

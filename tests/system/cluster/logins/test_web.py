@@ -3,10 +3,12 @@ import json
 from pathlib import Path
 
 import maven
-import selection
+import pytest
 from kerberos_realm import REALM
 from login_cluster import LoginTest
 from waiting import wait_until
+
+pytestmark = pytest.mark.ci
 
 
 class Tickets(LoginTest):
@@ -86,7 +88,3 @@ class Tickets(LoginTest):
         self.cluster.tusk("security", "revoke", "--user", "cat")
         self.assertRegex(self.web_user(ticket="cat"), "^401")
         wait_until(lambda: "revoked" in self.sql_user("cat", self.realm.ticket("cat")), "the gateway's refusal")
-
-
-if __name__ == "__main__":
-    selection.main(verbosity=2)

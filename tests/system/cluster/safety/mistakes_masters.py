@@ -2,7 +2,7 @@
 import contextlib
 import shutil
 
-from masters import DIRECTORY_SETTING, page, status
+from master_pages import DIRECTORY_SETTING, page, status
 from waiting import wait_until
 
 EMPTY = {"cause": "is empty or missing, but a .* has run on it before", "remedy": "mount its disk, or restore a backup"}

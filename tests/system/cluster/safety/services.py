@@ -8,17 +8,18 @@ import time
 from collections.abc import Iterator
 from typing import Any
 
-from coordinators import CLIENT_ADDRESSES
-from local_cluster import ROOT, SUBNET, CommandFailed, LocalCluster, set_flags
+from coordinator_group import CLIENT_PORT, addresses
+from local_cluster import ROOT, CommandFailed, LocalCluster, set_flags
 from postgres_server import PostgresServer
 from secured_jobs import add_user
 from waiting import wait_until
 
-SOURCE, NOWHERE = f"{SUBNET}.200", f"{SUBNET}.201"
+# Hosts in the cluster's subnet.
+SOURCE, NOWHERE = 200, 201
 # Services that overwrite keep this many numbers.
 SLOTS = 10
 RETENTION = "delta.deletedFileRetentionDuration = 'interval 120 seconds', delta.logRetentionDuration = 'interval 120 seconds'"
-SETTINGS = {"sql.allowed_databases": SOURCE, "mapreduce.map_slots": "3", "tablets.collect_interval": "5s"}
+SETTINGS = {"mapreduce.map_slots": "3", "tablets.collect_interval": "5s"}
 
 
 class Service:
@@ -55,9 +56,12 @@ class Service:
     def tusk(self, *words: str, **options: Any) -> str:
         return self.cluster.tusk(*words, user=self.name, **options)
 
+    def servers(self, port: int) -> str:
+        return f"{self.cluster.subnet}.{NOWHERE}:{port},{self.cluster.subnet}.254:{port}"
+
     def sql(self, *statements: str) -> str:
         commands = [word for statement in statements for word in ("-c", statement)]
-        return self.tusk("sql", "-qAt", "-v", "ON_ERROR_STOP=1", *commands, env={"TUSK_SQL_ADDRESS": f"{NOWHERE}:5432,{SUBNET}.254:5432"})
+        return self.tusk("sql", "-qAt", "-v", "ON_ERROR_STOP=1", *commands, env={"TUSK_SQL_ADDRESS": self.servers(5432)})
 
     def create_total(self, table: str) -> None:
         self.sql(f"CREATE MATERIALIZED VIEW {self.name} WITH (refresh = 'continuous', {RETENTION}) AS SELECT sum(id) AS id FROM {table}")
@@ -118,7 +122,8 @@ class Znodes(Service):
     overwrites = True
 
     def coord(self, *words: str) -> str:
-        return self.tusk("coord", "--server", f"{NOWHERE}:2181,{CLIENT_ADDRESSES}", *words)
+        servers = [f"{self.cluster.subnet}.{NOWHERE}:{CLIENT_PORT}", *addresses(self.cluster.subnet, CLIENT_PORT)]
+        return self.tusk("coord", "--server", ",".join(servers), *words)
 
     def create(self) -> None:
         self.coord("create", "/znodes")
@@ -182,7 +187,7 @@ class Collector(Service):
         self.sql(f"CREATE TABLE collected (id bigint) WITH ({RETENTION})")
         self.create_total("collected")
         (self.cluster.scratch / "collect.toml").write_text('spool = "spool"\n[flows.app]\nfiles = "app.log"\nformat = "json"\ntable = "collected"\n')
-        flags = set_flags({"security.token_file": str(self.cluster.token_file(self.name)), "ingest.address": f"{NOWHERE}:9060,{SUBNET}.254:9060"})
+        flags = set_flags({"security.token_file": str(self.cluster.token_file(self.name)), "ingest.address": self.servers(9060)})
         self.process = self.stack.enter_context(self.cluster.spawn("tusk", *flags, "collect", "collect.toml", log=self.cluster.directory / "logs/collector.log"))
         self.stack.callback(self.process.terminate)
 
@@ -251,7 +256,7 @@ class Subscriber(Service):
     alert = "Subscription"
 
     def create(self) -> None:
-        self.source = self.stack.enter_context(PostgresServer(SOURCE))
+        self.source = self.stack.enter_context(PostgresServer(f"{self.cluster.subnet}.{SOURCE}"))
         self.source.query("CREATE TABLE copied (id int PRIMARY KEY); GRANT SELECT ON copied TO writer; CREATE PUBLICATION numbers FOR TABLE copied")
         self.cluster.csv_rows(f"CREATE SUBSCRIPTION subscriber CONNECTION '{self.source.connection}' PUBLICATION numbers")
         self.source.query(insert_once("copied", 0))
@@ -296,6 +301,7 @@ class Flows(Service):
 
 
 @contextlib.contextmanager
-def all_services(*flags: str, nodes: int) -> Iterator[tuple[LocalCluster, list[Service]]]:
-    with LocalCluster("--secure", "--ingest", "--tablets", "--flows", *set_flags(SETTINGS), *flags, nodes=nodes, masters=3) as cluster, contextlib.ExitStack() as stack:
+def all_services(*flags: str, nodes: int, subnet: str) -> Iterator[tuple[LocalCluster, list[Service]]]:
+    flags += ("--secure", "--ingest", "--tablets", "--flows", *set_flags(SETTINGS | {"sql.allowed_databases": f"{subnet}.{SOURCE}"}))
+    with LocalCluster(*flags, nodes=nodes, masters=3, subnet=subnet) as cluster, contextlib.ExitStack() as stack:
         yield cluster, [kind(cluster, stack) for kind in (Files, Jobs, Znodes, Cells, Statements, Collector, Totals, Streamer, Subscriber, Flows)]

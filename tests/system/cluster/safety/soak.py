@@ -1,5 +1,7 @@
-#!/usr/bin/env python3
-"""Runs all services with retention periods and token lifetimes of seconds, while every machine is replaced in turn. Totals must agree, and nothing may grow."""
+"""Runs all services with retention periods and token lifetimes of seconds, while every machine is replaced in turn. Totals must agree, and nothing may grow.
+
+usage: tests/harness/python tests/system/cluster/safety/soak.py [--minutes 45] [--keep]
+"""
 from __future__ import annotations
 
 import argparse
@@ -14,14 +16,14 @@ import threading
 import time
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[3] / "harness"))
-from coordinators import MEMBERS, Coordinators
+from coordinator_group import MEMBER_PORT, Coordinators, addresses
+from free_subnet import free_subnet
 from local_cluster import CommandFailed, LocalCluster, set_flags
 from services import Service, all_services
 from waiting import wait_until
 
 SETTINGS = {"undo.keep": "60s", "autovacuum.interval": "30s", "mapreduce.job_history": "60s", "mapreduce.history_age": "60s", "dfs.snapshot_interval": "60s",
-            "jobtracker.snapshot_bytes": "1m", "scheduler.snapshot_bytes": "1m", "coordination.snapshot_every": "1m", "coordination.service": ",".join(MEMBERS),
+            "jobtracker.snapshot_bytes": "1m", "scheduler.snapshot_bytes": "1m", "coordination.snapshot_every": "1m",
             "dfs.audit_file_bytes": "1m", "dfs.audit_files": "2"}
 MACHINES = ("node1", "master1", "node2", "master2", "node3", "master3", "gateway")
 TOKEN_SECONDS, SAMPLE_SECONDS, WRITE_SECONDS = 60, 15, 5
@@ -103,7 +105,9 @@ def main() -> int:
     parser.add_argument("--keep", action="store_true", help="keep the cluster's directory")
     options = parser.parse_args()
     stop_writing, stop_renewing = threading.Event(), threading.Event()
-    with (all_services(*set_flags(SETTINGS), nodes=3) as (cluster, services), contextlib.closing(Coordinators(cluster)) as coordinators,
+    subnet = free_subnet()
+    flags = set_flags(SETTINGS | {"coordination.service": ",".join(addresses(subnet, MEMBER_PORT))})
+    with (all_services(*flags, nodes=3, subnet=subnet) as (cluster, services), contextlib.closing(Coordinators(cluster)) as coordinators,
           concurrent.futures.ThreadPoolExecutor(len(services) + 1) as pool):
         cluster.keep = options.keep
         coordinators.grow()

@@ -3,18 +3,25 @@ import getpass
 import json
 import unittest
 
-from local_cluster import SUBNET, LocalCluster
+import pytest
+from free_subnet import free_subnet
+from local_cluster import LocalCluster
+
+pytestmark = pytest.mark.ci
 
 ADMIN = getpass.getuser()
 SETTING = "paths.old_cluster_names"
-OLD, OTHER = f"{SUBNET}.1:1", f"{SUBNET}.1:2"
 HIVE = "SET tusk.dialect = hive"
+OLD: str
+OTHER: str
 cluster: LocalCluster
 
 
 def setUpModule():
-    global cluster
-    cluster = LocalCluster("--set", f"{SETTING}=hdfs://{OLD}", nodes=1)
+    global OLD, OTHER, cluster
+    subnet = free_subnet()
+    OLD, OTHER = f"{subnet}.1:1", f"{subnet}.1:2"
+    cluster = LocalCluster("--set", f"{SETTING}=hdfs://{OLD}", nodes=1, subnet=subnet)
     unittest.enterModuleContext(cluster)
     cluster.tusk("dfs", "-mkdir", "/d")
     cluster.tusk("dfs", "-put", "-", "/d/a.csv", stdin="ours\n")

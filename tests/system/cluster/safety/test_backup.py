@@ -10,9 +10,12 @@ import subprocess
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 
+import pytest
 from local_cluster import BIN, LocalCluster, seeded_random
-from masters import MASTERS, page, status
+from master_pages import MASTERS, page, status
 from waiting import wait_until
+
+pytestmark = pytest.mark.ci
 
 FLAGS = ("--set", "dfs.heartbeat_interval=100ms", "--set", "dfs.replication_interval=100ms", "--set", "dfs.namenode_log_segment=1m")
 

@@ -14,9 +14,12 @@ import unittest
 from pathlib import Path
 from unittest import mock
 
+import pytest
 from local_cluster import BIN, LocalCluster
 from secured_jobs import add_user, run_mapper, waiting_job
 from waiting import wait_until
+
+pytestmark = pytest.mark.ci
 
 PROBE = Path(__file__).with_name("confinement_probe.py")
 SHUFFLE_PORT, DATA_PORT, TRACKER_PAGES = 13562, 9866, 50060

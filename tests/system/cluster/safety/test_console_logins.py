@@ -7,8 +7,11 @@ import unittest
 import urllib.error
 import urllib.request
 
+import pytest
 from local_cluster import BIN, LocalCluster
 from waiting import wait_until
+
+pytestmark = pytest.mark.ci
 
 ADMINISTRATOR = getpass.getuser()
 SECRET = "confidential"

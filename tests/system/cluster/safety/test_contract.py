@@ -1,4 +1,4 @@
-"""What every service promises on a secured cluster with three masters. The tests run in the order of their names. soak.py shows that nothing grows."""
+"""What every service promises on a secured cluster with three masters. soak.py shows that nothing grows."""
 import base64
 import getpass
 import json
@@ -7,6 +7,7 @@ import time
 import unittest
 import urllib.request
 
+from free_subnet import free_subnet
 from local_cluster import CommandFailed
 from services import all_services
 from waiting import poll, wait_until
@@ -21,10 +22,11 @@ def refusal(service):
 
 
 class Contract(unittest.TestCase):
-    @classmethod
-    def setUpClass(cls):
-        cls.cluster, cls.services = cls.enterClassContext(all_services("--monitoring", nodes=2))
-        cls.processes = cls.cluster.processes()
+    def setUp(self):
+        self.cluster, self.services = self.enterContext(all_services("--monitoring", nodes=2, subnet=free_subnet()))
+        self.processes = self.cluster.processes()
+        self.background = [service for service in self.services if service.alert]
+        self.all_go_on()
 
     def for_each(self, services, *steps):
         for step in steps:
@@ -46,8 +48,15 @@ class Contract(unittest.TestCase):
         alerts = json.loads(self.fetch(self.processes["prometheus"]["url"] + "/api/v1/alerts"))["data"]["alerts"]
         return " ".join(alert["labels"]["alertname"] for alert in alerts if alert["state"] == "firing")
 
-    def test_1_renewed_tokens_are_used(self):
-        self.all_go_on()
+    def exceed_quotas(self):
+        for service in self.services:
+            service.exceed_quota()
+        self.for_each(self.background, lambda service: service.advance())
+
+    def await_refusals(self):
+        self.for_each([service for service in self.services if not service.alert], lambda service: wait_until(lambda: "quota" in refusal(service), "a refusal", 60, interval=1))
+
+    def test_renewed_tokens_are_used(self):
         for service in self.services:
             old = self.cluster.scratch / f"{service.name}.old"
             old.hardlink_to(self.cluster.token_file(service.name))
@@ -55,7 +64,7 @@ class Contract(unittest.TestCase):
             self.cluster.tusk("security", "revoke", "--file", old)
         self.all_go_on()
 
-    def test_2_clients_fail_over(self):
+    def test_clients_fail_over(self):
         """The lists of gateways, ingest servers and coordinators always begin with one that is down."""
         for number in 1, 2:
             for name in self.cluster.leader("namenode"), self.cluster.leader("jobtracker"), f"scheduler{number}", f"node{number}/tabletserver":
@@ -63,11 +72,8 @@ class Contract(unittest.TestCase):
             self.all_go_on()
             self.cluster.restart("down")
 
-    def test_3_quotas_hold_and_failures_show_within_a_minute(self):
-        for service in self.services:
-            service.exceed_quota()
-        background = [service for service in self.services if service.alert]
-        self.for_each(background, lambda service: service.advance())
+    def test_quotas_hold_and_failures_show_within_a_minute(self):
+        self.exceed_quotas()
         deadline = time.monotonic() + 60
 
         def shows(text, read):
@@ -75,11 +81,14 @@ class Contract(unittest.TestCase):
             self.assertIn(text, read())
 
         console = self.processes["console"]["url"].replace("http:", "https:")
-        self.for_each(background, lambda service: shows(service.alert, self.alerts), lambda service: shows("quota", service.status),
+        self.for_each(self.background, lambda service: shows(service.alert, self.alerts), lambda service: shows("quota", service.status),
                       lambda service: shows(service.name, lambda: self.cluster.run("tusk", "doctor", "--patience", "30000").stdout),
                       lambda service: shows(service.name, lambda: json.dumps(json.loads(self.fetch(console + "/api/health"))["findings"])))
-        self.for_each([service for service in self.services if not service.alert], lambda service: wait_until(lambda: "quota" in refusal(service), "a refusal", 60, interval=1))
+        self.await_refusals()
 
-    def test_4_users_above_their_quota_can_delete(self):
+    def test_users_above_their_quota_can_delete(self):
+        self.exceed_quotas()
+        self.for_each(self.background, lambda service: wait_until(lambda: "quota" in service.status(), "the failure shows", interval=2))
+        self.await_refusals()
         before = {service: service.space() for service in self.services}
         self.for_each(self.services, lambda service: service.remove(), lambda service: wait_until(lambda: service.space() < before[service], "free space", 60, interval=1))

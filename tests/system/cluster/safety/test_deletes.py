@@ -7,8 +7,11 @@ import threading
 import unittest
 import urllib.request
 
-from local_cluster import BIN, SUBNET, LocalCluster
+import pytest
+from local_cluster import BIN, LocalCluster
 from waiting import wait_until
+
+pytestmark = pytest.mark.ci
 
 ADMIN = getpass.getuser()
 PUBLIC = "/user/tusk/warehouse/public"
@@ -283,11 +286,11 @@ class Savepoint(unittest.TestCase):
             def log_message(self, *_):
                 pass
 
-        server = http.server.HTTPServer((f"{SUBNET}.1", 0), Sink)
+        server = http.server.HTTPServer((f"{cluster.subnet}.1", 0), Sink)
         threading.Thread(target=server.serve_forever, daemon=True).start()
         self.addCleanup(server.server_close)
         self.addCleanup(server.shutdown)
-        submit = (BIN / "stream_numbers", "100000", "/numbers", "--rate", "2", "--name", "numbers", "--post", f"http://{SUBNET}.1:{server.server_port}/")
+        submit = (BIN / "stream_numbers", "100000", "/numbers", "--rate", "2", "--name", "numbers", "--post", f"http://{cluster.subnet}.1:{server.server_port}/")
         cluster.output(*submit)
         wait_until(asked.is_set, "the stream has committed a record")
         self.assertIn("has not taken all records", cluster.refused("stream", "savepoint", "numbers", "/kept"))

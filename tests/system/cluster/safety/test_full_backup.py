@@ -3,8 +3,11 @@ import json
 import re
 import unittest
 
+import pytest
 from local_cluster import LocalCluster, seeded_random
 from waiting import wait_until
+
+pytestmark = pytest.mark.ci
 
 
 class Backups(unittest.TestCase):

@@ -180,9 +180,7 @@ class ThreeMasters(unittest.TestCase):
         self.assertRegex(log.read_text(), "old copy.*empty")
 
     def test_a_master_of_another_cluster_is_named(self):
-        network, _, last = self.cluster.subnet.rpartition(".")
-        next_subnet = f"{network}.{int(last) + 1}"
-        with LocalCluster(nodes=1, subnet=next_subnet) as other:
+        with LocalCluster(nodes=1) as other:
             other.tusk("dfs", "-mkdir", "/foreign")
             other.stop()
             self.cluster.kill("namenode3")

@@ -1,9 +1,12 @@
 """What services need in order to run for long: renewed tokens, lists of servers, quotas, visible failures and bounded files."""
 import unittest
 
+import pytest
 from local_cluster import LocalCluster
 from secured_jobs import add_user
 from waiting import wait_until
+
+pytestmark = pytest.mark.ci
 
 
 class LongRunning(unittest.TestCase):

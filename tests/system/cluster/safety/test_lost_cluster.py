@@ -6,14 +6,15 @@ import threading
 import unittest
 from pathlib import Path
 
-from local_cluster import BIN, SUBNET, CommandFailed, LocalCluster
+import pytest
+from free_subnet import free_subnet
+from local_cluster import BIN, CommandFailed, LocalCluster
 from postgres_server import PostgresServer
 from waiting import wait_until
 
-SOURCE = f"{SUBNET}.200"
-SERVICES = ("--secure", "--ingest", "--tablets", "--flows", "--no-console", "--set", "mapreduce.map_slots=4", "--set", "tablets.collect_interval=1s",
-            "--set", f"sql.allowed_databases={SOURCE}")
-OTHER_SUBNET = f"127.0.{int(SUBNET.split('.')[2]) + 1}"
+pytestmark = pytest.mark.ci
+
+SERVICES = ("--secure", "--ingest", "--tablets", "--flows", "--no-console", "--set", "mapreduce.map_slots=4", "--set", "tablets.collect_interval=1s")
 DAYS = 31
 FLOW = f"""schedule = "0 0 * * *"
 start = 2024-01-01
@@ -120,9 +121,11 @@ class LostCluster(unittest.TestCase):
     def test_everything_is_back_and_the_pipelines_go_on(self):
         repository = self.enterContext(tempfile.TemporaryDirectory())
         logs = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        source = self.enterContext(PostgresServer(SOURCE))
+        host = f"{free_subnet()}.1"
+        source = self.enterContext(PostgresServer(host))
+        flags = (*SERVICES, "--set", f"sql.allowed_databases={host}")
         source.query("CREATE TABLE copied AS SELECT 1 AS id; GRANT SELECT ON copied TO writer; CREATE PUBLICATION numbers FOR TABLE copied")
-        with LocalCluster(*SERVICES, nodes=2, masters=3) as old:
+        with LocalCluster(*flags, nodes=2, masters=3) as old:
             old.csv_rows(f"CREATE SUBSCRIPTION numbers CONNECTION '{source.connection}' PUBLICATION numbers")
             self.fill(old)
             await_copied(old, 1)
@@ -132,8 +135,8 @@ class LostCluster(unittest.TestCase):
             await_copied(old, 2)
             self.assertNotIn("restore", collect_line(old, logs))
             old.kill("all")
-        flags = (*SERVICES, "--set", f"isolation.read_paths={repository}")
-        with LocalCluster("--for-restore", *flags, nodes=3, masters=3, subnet=OTHER_SUBNET) as new:
+        flags += ("--set", f"isolation.read_paths={repository}")
+        with LocalCluster("--for-restore", *flags, nodes=3, masters=3) as new:
             new.tusk("backups", "restore", repository, "--job")
             new.stop()
             new.flags = new.flags[1:]

@@ -11,8 +11,11 @@ import time
 import unittest
 from pathlib import Path
 
-from drill import Drill
+import pytest
 from local_cluster import LocalCluster, seeded_random
+from mistake_drill import Drill
+
+pytestmark = pytest.mark.ci
 
 FLAGS = ("--folders", "2", "--set", "dfs.heartbeat_interval=100ms", "--set", "dfs.replication_interval=100ms", "--set", "dfs.namenode_log_segment=256k")
 

@@ -2,8 +2,11 @@
 import re
 import unittest
 
-from local_cluster import BIN, SUBNET, LocalCluster, set_flags
+import pytest
+from local_cluster import BIN, LocalCluster, set_flags
 from waiting import wait_until
+
+pytestmark = pytest.mark.ci
 
 PRIVATE = {"TUSK_DFS_UMASK": "077"}
 SET_UMASK = "SET fs.permissions.umask-mode=077;"
@@ -14,7 +17,7 @@ def setUpModule():
     global cluster
     cluster = unittest.enterModuleContext(LocalCluster("--no-console", nodes=1))
     # The nodes of a local cluster have only disks.
-    settings = {"dfs.datanode_host": f"{SUBNET}.2", "dfs.datanode_dir": f"[ARCHIVE]{cluster.root}/archive"}
+    settings = {"dfs.datanode_host": f"{cluster.subnet}.2", "dfs.datanode_dir": f"[ARCHIVE]{cluster.root}/archive"}
     archive = cluster.spawn("tusk", "datanode", *set_flags(settings), log=cluster.directory / "logs/archive.log")
     unittest.addModuleCleanup(archive.wait)
     unittest.addModuleCleanup(archive.terminate)

@@ -6,8 +6,12 @@ import re
 import threading
 import unittest
 
-from local_cluster import SUBNET, LocalCluster, seeded_random
+import pytest
+from free_subnet import free_subnet
+from local_cluster import LocalCluster, seeded_random
 from seaweedfs_server import S3_PORT, SECRET_KEY, SeaweedFs
+
+pytestmark = pytest.mark.ci
 
 ERROR = b"<Error><Code>InternalError</Code><Message>try again</Message></Error>"
 
@@ -19,7 +23,7 @@ class Proxy(http.server.BaseHTTPRequestHandler):
         sent = self.rfile.read(int(self.headers.get("Content-Length", 0)))
 
         def forward():
-            with contextlib.closing(http.client.HTTPConnection(f"{SUBNET}.100", S3_PORT)) as server:
+            with contextlib.closing(http.client.HTTPConnection(self.server.server_address[0], S3_PORT)) as server:
                 server.request(self.command, self.path, sent, {name: value for name, value in self.headers.items() if name != "Expect"})
                 reply = server.getresponse()
                 return reply.status, {name: value for name, value in reply.getheaders() if name != "Transfer-Encoding"}, reply.read()
@@ -38,7 +42,8 @@ class Proxy(http.server.BaseHTTPRequestHandler):
 class S3(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.s3 = cls.enterClassContext(SeaweedFs(f"{SUBNET}.100"))
+        cls.host = f"{free_subnet()}.1"
+        cls.s3 = cls.enterClassContext(SeaweedFs(cls.host))
         cls.cluster = cls.enterClassContext(LocalCluster("--secure", "--no-console", nodes=1))
         cls.cluster.env |= cls.s3.env
         cls.files = {"empty": b"", "a-b/x": b"1", "a.b": b"2", "a/x": b"3", "a0": b"4", "a +%41&<é😀/ b+": b"5", "large": seeded_random("s3").randbytes(34 << 20)}
@@ -49,11 +54,11 @@ class S3(unittest.TestCase):
         cls.cluster.tusk("dfs", "-put", "tree", "/tree")
 
     def behind(self, spoil):
-        proxy = self.enterContext(http.server.ThreadingHTTPServer((f"{SUBNET}.101", 0), Proxy))
+        proxy = self.enterContext(http.server.ThreadingHTTPServer((self.host, 0), Proxy))
         proxy.spoil = spoil
         threading.Thread(target=proxy.serve_forever).start()
         self.addCleanup(proxy.shutdown)
-        return {"TUSK_S3_ENDPOINT": f"http://{SUBNET}.101:{proxy.server_port}"}
+        return {"TUSK_S3_ENDPOINT": f"http://{self.host}:{proxy.server_port}"}
 
     def check_round_trip(self, name, **options):
         self.cluster.tusk("distcp", "/tree", f"s3://bucket/{name}", **options)

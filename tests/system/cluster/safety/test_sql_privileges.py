@@ -7,8 +7,11 @@ import unittest
 import urllib.request
 from getpass import getuser
 
+import pytest
 from local_cluster import BIN, LocalCluster
 from waiting import wait_until
+
+pytestmark = pytest.mark.ci
 
 ADMIN = getuser()
 WAREHOUSE = "/user/tusk/warehouse"

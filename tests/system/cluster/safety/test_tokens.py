@@ -9,9 +9,12 @@ import time
 import unittest
 from pathlib import Path
 
+import pytest
 from local_cluster import BIN, LocalCluster
 from secured_jobs import add_user, run_mapper, waiting_job
 from waiting import wait_until
+
+pytestmark = pytest.mark.ci
 
 DAY = 24 * 3600
 PAGES = {"namenode": "251:9870", "jobtracker": "252:50030", "coordinator": "253:50081", "sqlgateway": "254:5480", "ingest": "254:9061", "datanode": "1:9864",

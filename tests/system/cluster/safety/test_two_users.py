@@ -16,14 +16,16 @@ import unittest
 import urllib.error
 import urllib.request
 
-from local_cluster import BIN, SUBNET, LocalCluster
+import pytest
+from local_cluster import BIN, LocalCluster
 from waiting import wait_until
+
+pytestmark = pytest.mark.ci
 
 SUPERUSER = getpass.getuser()
 ADMINISTRATORS = (SUPERUSER, None)
 # Everything that ann keeps private contains this word, also the names of her files.
 SECRET = "confidential"
-NODE = f"{SUBNET}.1"
 cluster: LocalCluster
 
 
@@ -69,7 +71,7 @@ def daemon_pages():
     if "--ingest" in cluster.flags:
         masters.append("ingest.http_address")
     datanode = json.loads(fetch(pages(masters[0]) + "/status.json", SUPERUSER)[1])["nodes"][0]
-    return [*map(pages, masters), f"https://{NODE}:{datanode['http_port']}", f"https://{NODE}:{cluster.setting('mapreduce.tasktracker_http_port')}"]
+    return [*map(pages, masters), f"https://{cluster.subnet}.1:{datanode['http_port']}", f"https://{cluster.subnet}.1:{cluster.setting('mapreduce.tasktracker_http_port')}"]
 
 
 def listed_job(name, user="ann"):
@@ -176,7 +178,7 @@ class Administration(TwoUsers):
 
     def test_coordination(self):
         self.assertRegex(cluster.refused("coord", "backup", "by-bob", user="bob"), "daemon")
-        self.assertRegex(cluster.refused("coord", "member", "add", f"{SUBNET}.9:2888", user="bob"), "daemon")
+        self.assertRegex(cluster.refused("coord", "member", "add", f"{cluster.subnet}.9:2888", user="bob"), "daemon")
         cluster.tusk("coord", "backup", "by-operator")
         # Znodes have ZooKeeper's ACLs. `tusk coord` cannot set one, so this speaks ZooKeeper's protocol.
         create_private_znode("/of-ann", SECRET.encode(), "ann:password")

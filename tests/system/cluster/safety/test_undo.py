@@ -1,8 +1,11 @@
 """UNDROP, RESTORE and PURGE DROPPED, as an ordinary user of a new cluster."""
 import unittest
 
+import pytest
 from local_cluster import LocalCluster
 from waiting import wait_until
+
+pytestmark = pytest.mark.ci
 
 
 class Undo(unittest.TestCase):

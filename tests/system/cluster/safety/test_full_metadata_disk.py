@@ -6,7 +6,7 @@ import time
 import unittest
 
 from local_cluster import LocalCluster
-from masters import MASTERS, page, status
+from master_pages import MASTERS, page, status
 from waiting import wait_until
 
 STATE_FLUSH_SECONDS = 5

@@ -4,13 +4,15 @@ from __future__ import annotations
 import shutil
 import subprocess
 
-from local_cluster import SUBNET, CommandFailed, LocalCluster, set_flags
+from local_cluster import CommandFailed, LocalCluster, set_flags
 from waiting import wait_until
 
-# The second and third share the hosts of NameNodes.
-HOSTS = [f"{SUBNET}.{host}" for host in (253, 232, 233)]
-MEMBERS = [f"{host}:2888" for host in HOSTS]
-CLIENT_ADDRESSES = ",".join(f"{host}:2181" for host in HOSTS)
+MEMBER_PORT, CLIENT_PORT, HTTP_PORT = 2888, 2181, 50081
+
+
+def addresses(subnet: str, port: int) -> list[str]:
+    """The second and third members share the hosts of NameNodes."""
+    return [f"{subnet}.{host}:{port}" for host in (253, 232, 233)]
 
 
 class Coordinators:
@@ -18,19 +20,20 @@ class Coordinators:
 
     def __init__(self, cluster: LocalCluster) -> None:
         self.cluster = cluster
+        self.members, self.clients, self.pages = (addresses(cluster.subnet, port) for port in (MEMBER_PORT, CLIENT_PORT, HTTP_PORT))
         self.others: dict[int, subprocess.Popen[bytes]] = {}
 
     def grow(self) -> None:
         for index in 1, 2:
-            self.start(index, MEMBERS[:index + 1])
-            self.add(MEMBERS[index])
+            self.start(index, self.members[:index + 1])
+            self.add(self.members[index])
 
     def add(self, member: str) -> None:
         wait_until(lambda: self.cluster.expect("tusk", "coord", "member", "add", member), f"{member} votes", interval=1, retry_on=(CommandFailed,))
 
     def start(self, index: int, members: list[str]) -> None:
-        settings = {"members": ",".join(members), "dir": f"{self.cluster.directory}/data/coordinator{index}", "address": MEMBERS[index], "log_segment": "4m",
-                    "client_address": f"{HOSTS[index]}:2181", "http_address": f"{HOSTS[index]}:50081"}
+        settings = {"members": ",".join(members), "dir": f"{self.cluster.directory}/data/coordinator{index}", "address": self.members[index], "log_segment": "4m",
+                    "client_address": self.clients[index], "http_address": self.pages[index]}
         flags = set_flags({f"coordination.{name}": value for name, value in settings.items()})
         self.others[index] = self.cluster.spawn("tusk", "coordinator", *flags, log=self.cluster.directory / f"logs/coordinator{index}.log")
 
@@ -49,11 +52,11 @@ class Coordinators:
         else:
             self.kill(index)
             shutil.rmtree(self.cluster.directory / f"data/coordinator{index}")
-            self.start(index, MEMBERS)
-        wait_until(lambda: self.cluster.tusk("coord", "--server", f"{HOSTS[index]}:2181", "ls", "/"), "the new member serves", interval=1, retry_on=(CommandFailed,))
+            self.start(index, self.members)
+        wait_until(lambda: self.cluster.tusk("coord", "--server", self.clients[index], "ls", "/"), "the new member serves", interval=1, retry_on=(CommandFailed,))
 
     def configure_members(self) -> None:
-        file, line = self.cluster.directory / "tusk.toml", f'members = "{",".join(MEMBERS)}"\n'
+        file, line = self.cluster.directory / "tusk.toml", f'members = "{",".join(self.members)}"\n'
         new = file.with_suffix(".new")
         shutil.copy(file, new)
         new.write_text(file.read_text().replace(line, "").replace("[coordination]\n", "[coordination]\n" + line))
