@@ -1,5 +1,5 @@
 # When alerts fire, and when not: each test has a case that must fire beside one that nearly does, and expects the first alone.
-# Run by tests/system/cluster/monitoring/run, or: promtool test rules tests/system/cluster/monitoring/alerts_test.yml
+# Run by test_monitoring_files.py, or: promtool test rules tests/system/cluster/monitoring/alerts_test.yml
 rule_files: ["../../../../cluster/monitoring/rules/*.yml"]
 evaluation_interval: 5s
 tests:

@@ -1,11 +1,14 @@
-"""The rates by which operators judge a monitoring (tests/system/cluster/monitoring/run --drill SEED), in about a quarter of an hour.
+"""The rates by which operators judge a monitoring, in about a quarter of an hour.
 
 While the cluster is at work, each daemon is killed twice, in an order that the seed decides. Once it stays down until its alert has reached the receiver.
 Once it is started again at once, which is no news. Whatever else reaches the receiver is a false alert, unless it follows from an outage at that time.
+
+usage: tests/harness/python tests/system/cluster/monitoring/drill.py SEED
 """
 
 import math
 import random
+import sys
 import time
 from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
@@ -15,7 +18,7 @@ from dataclasses import dataclass
 import dashboards
 from local_cluster import BIN, CommandFailed
 from waiting import poll, wait_until
-from world import PATIENCE_S, World
+from world import PATIENCE_S, World, built_services, monitored
 
 DUE = {
     "namenode": "NameNodeDown",
@@ -148,3 +151,8 @@ def drill(world: World, seed: int) -> int:
     print(f"scrapes of running daemons: {good} of {due} (goal 100 %)")
     print(f"queries of the overview answered with data: {sum(shown)} of {len(shown)} (goal 99.9 %)")
     return 0 if told >= 0.95 * len(delays) and len(false) < 0.05 * len(alerts) and good == due and sum(shown) >= 0.999 * len(shown) > 0 else 1
+
+
+if __name__ == "__main__":
+    with monitored(5, *(flag for flag in built_services() if flag == "--ingest")) as started:
+        sys.exit(drill(started, int(sys.argv[1])))

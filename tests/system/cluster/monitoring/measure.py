@@ -1,4 +1,7 @@
-"""The figures of monitoring in docs/performance.md, of a cluster with five nodes (tests/system/cluster/monitoring/run --measure)."""
+"""The figures of monitoring in docs/performance.md, of a cluster with five nodes.
+
+usage: tests/harness/python tests/system/cluster/monitoring/measure.py
+"""
 
 import http.client
 import re
@@ -10,7 +13,7 @@ from functools import partial
 import dashboards
 from local_cluster import BIN
 from waiting import wait_until
-from world import PATIENCE_S, World, delay_of_alert, run
+from world import PATIENCE_S, World, delay_of_alert, monitored, run
 
 SCRAPE_INTERVAL_S = 5
 SCRAPES = 300
@@ -74,6 +77,7 @@ def cost(world: World, daemons: list[Daemon], scrape_s: float) -> None:
         return [logged, *(sum(daemon.total(pattern) for daemon in daemons) for pattern in patterns)]
 
     before = counts()
+    world.prepare()
     world.user.start()
     time.sleep(AT_WORK_S)
     logged, audited, counted, busy = ((now - then) / AT_WORK_S for now, then in zip(counts(), before, strict=True))
@@ -120,3 +124,8 @@ def measure(world: World) -> None:
     wait_until(lambda: world.value("tusk_coordination_znodes") >= 0, "the first scrape", PATIENCE_S)
     panels(world)
     delays(world)
+
+
+if __name__ == "__main__":
+    with monitored(5) as started:
+        measure(started)

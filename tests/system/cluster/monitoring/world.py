@@ -13,10 +13,13 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
+from dashboards import MONITORING
+from free_subnet import free_subnet
 from local_cluster import BIN, CommandFailed, LocalCluster, set_flags
 from waiting import wait_until
 
 APPEND_ROWS = Path(__file__).resolve().parents[3] / "harness/append_rows.py"
+RULES = sorted((MONITORING / "rules").glob("*.yml"))
 PATIENCE_S = 90  # until a scrape, a rule and a query have seen what happened, on a busy machine
 SETTINGS = {"dfs.local_reads": "false", "mapreduce.map_slots": "2", "dfs.replication": "2", "log.format": "json", "coordination.max_session_timeout": "10m"}
 
@@ -74,18 +77,21 @@ class World:
         """Through the ingest server."""
         run(APPEND_ROWS, f"{self.subnet}.254:9060", table, *rows)
 
-    def use(self) -> None:
-        """Files, jobs, a stream, statements, rows and znodes, so that there is something to see."""
+    def prepare(self) -> None:
+        """Makes the files, the stream and the tables that `use` needs."""
         words = self.work / "words"
         words.write_text("to be or not to be\n" * 50_000)
+        self.tusk("dfs", "-mkdir", "-p", "/events", "/in")
+        self.tusk("dfs", "-put", words, "/in/words")
+        self.tusk("job", "submit", BIN / "log_alerts", "/events", "/watched")
+        if self.takes_rows:
+            self.tusk("sql", "-c", "CREATE TABLE rounds (n bigint) WITH (dead_letters = true)")
+        if self.has_tablets:
+            self.tusk("tablets", "create", "rounds", "f")
+
+    def use(self) -> None:
+        """Files, jobs, a stream, statements, rows and znodes, so that there is something to see."""
         try:
-            self.tusk("dfs", "-mkdir", "-p", "/events", "/in")
-            self.tusk("dfs", "-put", words, "/in/words")
-            self.tusk("job", "submit", BIN / "log_alerts", "/events", "/watched")
-            if self.takes_rows:
-                self.tusk("sql", "-c", "CREATE TABLE rounds (n bigint) WITH (dead_letters = true)")
-            if self.has_tablets:
-                self.tusk("tablets", "create", "rounds", "f")
             for round_ in range(1_000_000):
                 if not self.at_work:
                     return
@@ -117,6 +123,17 @@ class World:
         found = self.get("query", query=f"sum({query})")["result"]
         return float(found[0]["value"][1]) if found else math.nan
 
+    def answering(self) -> set[str]:
+        return {target["scrapeUrl"] for target in self.get("targets")["activeTargets"] if target["health"] == "up"}
+
+    def await_targets(self) -> None:
+        wanted = {f"{process['url']}/metrics" for process in self.processes.values()}
+        wait_until(lambda: wanted < self.answering(), "all daemons and the stream answer Prometheus", PATIENCE_S)
+
+    def health(self, code: int) -> dict[str, dict[str, Any]]:
+        """What `tusk health` says, which must end with this code."""
+        return json.loads(self.cluster.expect("tusk", "health", "--json", "--patience", "30000", code=code).stdout)
+
     def await_alert(self, name: str, after: float) -> tuple[float, dict[str, str]]:
         """When it came to the receiver, and its labels."""
 
@@ -141,13 +158,22 @@ class World:
         self.user.join()
 
 
+def built_services() -> list[str]:
+    """The flags of `tusk cluster start` for the optional services whose programs exist."""
+    return [flag for flag, program in (("--ingest", "tusk_ingest"), ("--tablets", "tusk_tablets"), ("--flows", "tusk_flow")) if (BIN / program).exists()]
+
+
 @contextmanager
-def monitored(subnet: str, nodes: int, *flags: str) -> Iterator[World]:
+def monitored(nodes: int, *flags: str) -> Iterator[World]:
     """Starts the receiver and the cluster."""
-    receiver = Receiver(f"{subnet}.255")
-    alerts_to = f"http://{subnet}.255:{receiver.server_port}/"
-    with LocalCluster("--monitoring", *flags, "--alerts-to", alerts_to, *set_flags(SETTINGS), nodes=nodes, subnet=subnet) as cluster:
-        yield World(cluster, receiver)
+    subnet = free_subnet()
+    with Receiver(f"{subnet}.255") as receiver:
+        alerts_to = f"http://{subnet}.255:{receiver.server_port}/"
+        try:
+            with LocalCluster("--monitoring", *flags, "--alerts-to", alerts_to, *set_flags(SETTINGS), nodes=nodes, subnet=subnet) as cluster:
+                yield World(cluster, receiver)
+        finally:
+            receiver.shutdown()
 
 
 def delay_of_alert(world: World) -> float:

@@ -53,6 +53,16 @@ def make(names: list[str], work: Path) -> dict[str, Host]:
     return hosts
 
 
+def remove(hosts: dict[str, Host]) -> None:
+    """Undoes `make`."""
+    for host in hosts.values():
+        host.run("ip link del eth0")
+        host.keeper.kill()
+        host.keeper.communicate()
+    for command in ("ip link del tusk0", "umount /etc/hosts"):
+        subprocess.run(command.split(), check=True)
+
+
 class Daemon:
     """A process of Tusk on a host, which can be killed and started again."""
 

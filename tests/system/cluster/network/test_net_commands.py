@@ -12,7 +12,7 @@ from contextlib import ExitStack
 from pathlib import Path
 from typing import Any
 
-from faults import WORKERS, Testbed
+from five_machines import WORKERS, FiveMachines
 from hosts import PREFIX, Daemon
 from waiting import wait_until
 
@@ -36,7 +36,7 @@ with socket.create_server(("", 7000)) as server:
 """
 
 
-def tusk(cluster: Testbed, *words: str | Path, codes: tuple[int, ...] = (0,)) -> str:
+def tusk(cluster: FiveMachines, *words: str | Path, codes: tuple[int, ...] = (0,)) -> str:
     """What it printed, errors too; it must end with one of the codes."""
     done = subprocess.run([cluster.tusk, *words], capture_output=True, text=True, check=False)
     assert done.returncode in codes, done
@@ -47,7 +47,7 @@ def machine_with(machines: list[dict[str, Any]], daemon: str) -> dict[str, Any]:
     return next(machine for machine in machines if daemon in machine["daemons"])
 
 
-def connections_are_counted_by_state_port_and_daemon(cluster: Testbed) -> None:
+def test_connections_are_counted_by_state_port_and_daemon(cluster: FiveMachines) -> None:
     with ExitStack() as connections:
         for _ in range(60):
             connections.enter_context(socket.create_connection(("w1", 9866)))
@@ -67,14 +67,14 @@ def connections_are_counted_by_state_port_and_daemon(cluster: Testbed) -> None:
         assert part in text, text
 
 
-def a_port_is_tested_with_five_connections_and_then_a_thousand(cluster: Testbed) -> None:
+def test_a_port_is_tested_with_five_connections_and_then_a_thousand(cluster: FiveMachines) -> None:
     tested = json.loads(tusk(cluster, "net", "test", "w2/datanode", "--pause", "1", "--json"))
     assert [tested[field] for field in ("one_by_one", "connections", "succeeded", "failed", "success_ratio")] == [5, 1000, 1000, 0, 1], tested
     assert tested["median_ms"] > 0, tested
     assert re.search(r"--pause.*?1000", tusk(cluster, "net", "test", "--help"), re.DOTALL)
 
 
-def a_port_that_refuses_most_connections_is_warned_of(cluster: Testbed) -> None:
+def test_a_port_that_refuses_most_connections_is_warned_of(cluster: FiveMachines) -> None:
     server = socket.create_server((f"{PREFIX}254", 7001), backlog=2)
 
     def serve_two() -> None:
@@ -87,7 +87,7 @@ def a_port_that_refuses_most_connections_is_warned_of(cluster: Testbed) -> None:
     assert "more than a tenth" in said and "200 connections, 100 at once" in said, said
 
 
-def the_monitor_shows_states_ports_and_load_of_every_machine(cluster: Testbed) -> None:
+def test_the_monitor_shows_states_ports_and_load_of_every_machine(cluster: FiveMachines) -> None:
     samples = [json.loads(line) for line in tusk(cluster, "net", "monitor", "--seconds", "1", "--every", "1", "--json").splitlines()]
     assert len(samples) == 2 * 5, samples
     for sample in samples:
@@ -95,7 +95,7 @@ def the_monitor_shows_states_ports_and_load_of_every_machine(cluster: Testbed) -
     assert re.search(r"--seconds.*?60.*--every.*?10", tusk(cluster, "net", "monitor", "--help"), re.DOTALL)
 
 
-def kernel_settings_are_shown_written_once_and_taken_back(cluster: Testbed) -> None:
+def test_kernel_settings_are_shown_written_once_and_taken_back(cluster: FiveMachines) -> None:
     file = cluster.work / "60-tusk.conf"
     tune = ("net", "tune", "--folder", cluster.work)
     settings = {setting["name"]: setting for setting in json.loads(tusk(cluster, *tune, "--json", codes=(4,)))}
@@ -111,7 +111,7 @@ def kernel_settings_are_shown_written_once_and_taken_back(cluster: Testbed) -> N
     assert not file.exists()
 
 
-def profiles_have_the_connections_workers_and_pool_of_their_kind(cluster: Testbed) -> None:
+def test_profiles_have_the_connections_workers_and_pool_of_their_kind(cluster: FiveMachines) -> None:
     names = ("sql.max_connections", "sql.workers", "dfs.webhdfs_requests", "log.level", "daemon.log_days")
     for profile, wanted in {"development": "100 2 10 0 30", "staging": "500 4 50 0 30", "production": "2000 8 200 0 30"}.items():
         values = {one["name"]: one["value"] for one in json.loads(tusk(cluster, "--conf", PROFILES / f"{profile}.toml", "config", "--json"))}
@@ -122,7 +122,7 @@ def profiles_have_the_connections_workers_and_pool_of_their_kind(cluster: Testbe
         assert (kernel["net.ipv4.tcp_keepalive_time"], kernel["net.ipv4.tcp_fin_timeout"]) == times, profile
 
 
-def a_daemon_logs_its_requests_for_debugging_when_told_to(cluster: Testbed) -> None:
+def test_a_daemon_logs_its_requests_for_debugging_when_told_to(cluster: FiveMachines) -> None:
     def debug_records() -> dict[str, int]:
         return {name: counts["debug"] for name, counts in json.loads(tusk(cluster, "logs", "--summary", "--json"))["daemons"].items() if counts["debug"]}
 
@@ -136,7 +136,7 @@ def a_daemon_logs_its_requests_for_debugging_when_told_to(cluster: Testbed) -> N
     assert " D w3/datanode" not in tusk(cluster, "logs", "w3")
 
 
-def a_daemon_that_drains_is_not_ready_and_still_serves(cluster: Testbed) -> None:
+def test_a_daemon_that_drains_is_not_ready_and_still_serves(cluster: FiveMachines) -> None:
     def status(path: str) -> int:
         connection = http.client.HTTPConnection("w3", 9864, timeout=10)
         connection.request("GET", path)
@@ -155,42 +155,15 @@ def a_daemon_that_drains_is_not_ready_and_still_serves(cluster: Testbed) -> None
     assert daemon.process.wait(30) == 0
 
 
-def more_than_ten_thousand_in_time_wait_are_warned_of(cluster: Testbed) -> None:
+def test_more_than_ten_thousand_in_time_wait_are_warned_of(cluster: FiveMachines) -> None:
     subprocess.run(cluster.hosts["w4"].within(sys.executable, "-c", LEAVE_IN_TIME_WAIT), check=True)
     machines = json.loads(tusk(cluster, "net", "connections", "--json", codes=(4,)))
     assert [(finding["kind"], finding["subject"]) for machine in machines for finding in machine["findings"]] == [("time-wait", "w4")], machines
     assert machine_with(machines, "w4/datanode")["states"]["TIME_WAIT"] > 10_000
 
 
-def round_trips_pools_and_breakers_name_every_node(cluster: Testbed) -> None:
+def test_round_trips_pools_and_breakers_name_every_node(cluster: FiveMachines) -> None:
     for command in ("matrix", "pools"):
         said = tusk(cluster, "net", command)
         assert all(host in said for host in WORKERS), said
     assert "no daemon has cut off a peer" in tusk(cluster, "net", "breakers")
-
-
-CASES = [
-    connections_are_counted_by_state_port_and_daemon,
-    a_port_is_tested_with_five_connections_and_then_a_thousand,
-    a_port_that_refuses_most_connections_is_warned_of,
-    the_monitor_shows_states_ports_and_load_of_every_machine,
-    kernel_settings_are_shown_written_once_and_taken_back,
-    profiles_have_the_connections_workers_and_pool_of_their_kind,
-    round_trips_pools_and_breakers_name_every_node,
-    a_daemon_logs_its_requests_for_debugging_when_told_to,
-    a_daemon_that_drains_is_not_ready_and_still_serves,
-    more_than_ten_thousand_in_time_wait_are_warned_of,
-]
-
-
-def run(cluster: Testbed) -> tuple[int, int]:
-    failed = 0
-    for case in CASES:
-        try:
-            case(cluster)
-        except (AssertionError, OSError, subprocess.SubprocessError) as error:
-            failed += 1
-            print(f"FAILED {case.__name__.replace('_', ' ')}: {error!r}")
-        else:
-            print(f"ok     {case.__name__.replace('_', ' ')}")
-    return len(CASES) - failed, failed

@@ -6,16 +6,22 @@ import ssl
 import subprocess
 import threading
 import time
-from contextlib import closing
+from collections.abc import Iterator
+from contextlib import ExitStack, closing
 from pathlib import Path
+from typing import NamedTuple
 
-from local_cluster import LocalCluster
+import pytest
+from local_cluster import LocalCluster, set_flags
 from waiting import wait_until
 
-SUBNET = "127.0.61"
-HAPROXY, NGINX, NGINX_HTTPS = f"{SUBNET}.200", f"{SUBNET}.201", f"{SUBNET}.202"
-COORDINATORS = [f"{SUBNET}.{last}" for last in (253, 241, 242)]
-SECOND_GATEWAY = f"{SUBNET}.240"
+pytestmark = pytest.mark.ci
+
+PLAIN = "127.0.61"
+HAPROXY, NGINX, NGINX_HTTPS = f"{PLAIN}.200", f"{PLAIN}.201", f"{PLAIN}.202"
+COORDINATORS = [f"{PLAIN}.{last}" for last in (253, 241, 242)]
+MEMBERS = ",".join(f"{address}:2888" for address in COORDINATORS)
+SECOND_GATEWAY = f"{PLAIN}.240"
 PAGES = {"coordinator": 50081, "sqlgateway": 5480}
 SECURED, SECURED_HAPROXY = "127.0.62", "127.0.62.200"
 # What users ask of the two, beside what the kills try.
@@ -65,42 +71,45 @@ def wait_until_ready(address: str, port: int) -> None:
     wait_until(is_ready, f"{address}:{port} is ready", 30, retry_on=(AssertionError, OSError, http.client.HTTPException))
 
 
-def start_coordinators(tusk: Path, work: Path) -> list[subprocess.Popen[bytes]]:
+def run_until_end(stack: ExitStack, log: Path, *command: str | Path) -> subprocess.Popen[bytes]:
+    with log.open("ab") as output:
+        process = stack.enter_context(subprocess.Popen(command, stdout=output, stderr=output))
+    stack.callback(process.terminate)
+    return process
+
+
+def start_coordinators(stack: ExitStack, tusk: Path, work: Path) -> list[subprocess.Popen[bytes]]:
     """The second and the third; the cluster starts the first."""
-    members = ",".join(f"{address}:2888" for address in COORDINATORS)
     started = []
     for address in COORDINATORS[1:]:
         settings = {
-            "coordination.members": members,
+            "coordination.members": MEMBERS,
             "coordination.address": f"{address}:2888",
             "coordination.client_address": f"{address}:2181",
             "coordination.http_address": f"{address}:50081",
             "coordination.dir": str(work / address),
             "coordination.log_segment": "4m",
         }
-        words = [word for name, value in settings.items() for word in ("--set", f"{name}={value}")]
-        with (work / f"{address}.log").open("wb") as log:
-            started.append(subprocess.Popen([tusk, "coordinator", *words], stdout=log, stderr=log))
+        started.append(run_until_end(stack, work / f"{address}.log", tusk, "coordinator", *set_flags(settings)))
     return started
 
 
-def start_haproxy(haproxy: Path, text: str) -> None:
+def start_haproxy(stack: ExitStack, haproxy: Path, text: str) -> None:
     haproxy.write_text(text)
     checked = subprocess.run(["haproxy", "-c", "-f", haproxy], check=False, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
     if checked.returncode != 0 or "WARNING" in checked.stdout:
         raise RuntimeError(f"HAProxy refuses the configuration:\n{checked.stdout}\n{haproxy.read_text()}")
-    with haproxy.with_suffix(".log").open("wb") as log:
-        subprocess.Popen(["haproxy", "-db", "-f", haproxy], stdout=log, stderr=log)
+    run_until_end(stack, haproxy.with_suffix(".log"), "haproxy", "-db", "-f", haproxy)
 
 
-def start_balancers(cluster: LocalCluster, work: Path, gateways: list[str]) -> None:
+def start_balancers(stack: ExitStack, cluster: LocalCluster, work: Path, gateways: list[str]) -> None:
     def configuration(kind: str, bind: str, *more: str) -> str:
         text = cluster.tusk("net", kind, "--bind", bind, *more, *(word for one in gateways for word in ("--sqlgateway", one)))
         missing = [line for line in WANTED[kind].split("|") if line not in text]
         assert not missing, f"the configuration of {kind} lacks {missing}"
         return text
 
-    start_haproxy(work / "haproxy.cfg", configuration("haproxy", HAPROXY, "--admin-socket", str(work / "admin.sock")))
+    start_haproxy(stack, work / "haproxy.cfg", configuration("haproxy", HAPROXY, "--admin-socket", str(work / "admin.sock")))
 
     keys = work / "keys"
     cluster.tusk("security", "init", keys, "--host", NGINX_HTTPS)
@@ -113,7 +122,34 @@ def start_balancers(cluster: LocalCluster, work: Path, gateways: list[str]) -> N
         f"http {{\n  access_log {work}/access.log;\n  include {work}/tusk.conf;\n}}\n"
     )
     subprocess.run(["nginx", "-t", "-q", "-c", nginx], check=True)
-    subprocess.Popen(["nginx", "-c", nginx])
+    run_until_end(stack, work / "nginx.log", "nginx", "-c", nginx)
+
+
+class Balanced(NamedTuple):
+    work: Path
+    victims: dict[str, subprocess.Popen[bytes]]  # by role
+
+
+@pytest.fixture(scope="module")
+def balanced(programs: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Balanced]:
+    work = tmp_path_factory.mktemp("balanced")
+    with ExitStack() as stack:
+        victims = {"coordinator": start_coordinators(stack, programs / "tusk", work)[0]}
+        cluster = stack.enter_context(LocalCluster("--set", f"coordination.members={MEMBERS}", nodes=1, subnet=PLAIN))
+        gateways = [SECOND_GATEWAY] if (programs / "tusk_sqlworker").exists() else []
+        for host in gateways:
+            flags = set_flags({"sql.address": f"{host}:5432", "sql.http_address": f"{host}:5480"})
+            victims["sqlgateway"] = stack.enter_context(cluster.spawn("tusk", "sqlgateway", *flags, log=work / "gateway.log"))
+            stack.callback(victims["sqlgateway"].kill)
+            wait_until_ready(host, PAGES["sqlgateway"])
+        for address in COORDINATORS:
+            wait_until_ready(address, PAGES["coordinator"])
+        start_balancers(stack, cluster, work, gateways)
+        for host in (HAPROXY, NGINX):
+            for role in victims:
+                wait_until_ready(host, PAGES[role])
+        yield Balanced(work, victims)
+        cluster.stop()
 
 
 def status_of(connection: http.client.HTTPConnection, path: str, **headers: str) -> int:
@@ -127,8 +163,8 @@ def https_to(host: str, port: int, keys: Path) -> http.client.HTTPSConnection:
     return http.client.HTTPSConnection(host, port, timeout=10, context=ssl.create_default_context(cafile=keys / "authority.pem"))
 
 
-def ask_for_health(work: Path) -> None:
-    """Of the balancers themselves, which nginx does not log; and for a page behind its HTTPS."""
+def test_both_answer_for_their_own_health_and_nginx_speaks_https(balanced: Balanced) -> None:
+    work = balanced.work
     for host in (HAPROXY, NGINX):
         assert status_of(http.client.HTTPConnection(host, 9870, timeout=10), "/health") == 200, host
     assert status_of(https_to(NGINX_HTTPS, 443, work / "keys"), "/webhdfs/v1/?op=LISTSTATUS") == 200
@@ -137,16 +173,15 @@ def ask_for_health(work: Path) -> None:
     assert secure.getresponse().getheader("Location", "").startswith("https://")
     wait_until(lambda: "LISTSTATUS" in (work / "access.log").read_text(), "nginx logs the request", 10)
     assert "/health" not in (work / "access.log").read_text()
-    print("HAProxy and nginx answer /health; nginx speaks HTTPS at port 443")
 
 
-def log_in_to_a_secured_cluster(tusk: Path, work: Path) -> None:
+def test_a_user_logs_in_to_a_secured_cluster(programs: Path) -> None:
     """Through HAProxy, which passes TLS on; nginx is refused."""
-    cluster = LocalCluster("--secure", nodes=1, subnet=SECURED, binaries=tusk.parent)
-    keys = cluster.directory / "security"
-    subprocess.run([tusk, "security", "init", keys, "--host", SECURED_HAPROXY], check=True, stdout=subprocess.DEVNULL)
-    with cluster:
-        start_haproxy(work / "secured.cfg", cluster.tusk("net", "haproxy", "--bind", SECURED_HAPROXY, "--admin-socket", work / "secured.sock"))
+    cluster = LocalCluster("--secure", nodes=1, subnet=SECURED)
+    keys, work = cluster.directory / "security", cluster.scratch
+    subprocess.run([programs / "tusk", "security", "init", keys, "--host", SECURED_HAPROXY], check=True, stdout=subprocess.DEVNULL)
+    with cluster, ExitStack() as stack:
+        start_haproxy(stack, work / "secured.cfg", cluster.tusk("net", "haproxy", "--bind", SECURED_HAPROXY, "--admin-socket", work / "secured.sock"))
         wait_until_ready(SECURED_HAPROXY, 9870)
         login = "Basic " + base64.b64encode(f"ann:{cluster.tusk('security', 'token', 'ann').strip()}".encode()).decode()
         assert status_of(https_to(SECURED_HAPROXY, 9870, keys), "/webhdfs/v1/?op=LISTSTATUS", Authorization=login) == 200
@@ -156,58 +191,22 @@ def log_in_to_a_secured_cluster(tusk: Path, work: Path) -> None:
         refused = cluster.run("tusk", "net", "nginx")
         assert (refused.returncode, refused.stdout) == (1, "") and "tusk net haproxy" in refused.stderr, refused
         cluster.stop()
-    print("HAProxy: a user logs in to a secured cluster")
 
 
-def kill_behind(role: str, victim: subprocess.Popen[bytes]) -> tuple[int, int]:
+@pytest.mark.parametrize("role", PAGES)
+def test_no_request_fails_when_a_server_is_killed(balanced: Balanced, role: str) -> None:
+    if role not in balanced.victims:
+        pytest.skip("this build has no SQL")
     clients = [Client(host, PAGES[role]) for host in (HAPROXY, NGINX) for _ in range(2)]
     for client in clients:
         client.start()
     time.sleep(BEFORE_THE_KILL)
-    victim.kill()
+    balanced.victims[role].kill()
     time.sleep(AFTER_THE_KILL)
-    passed = failed = 0
     for client in clients:
         client.stop.set()
         client.join()
     for name, host in (("HAProxy", HAPROXY), ("nginx", NGINX)):
         mine = [client for client in clients if client.host == host]
-        failures = [failure for client in mine for failure in client.failures]
-        done = sum(client.done for client in mine)
-        print(f"{name}: a {role} was killed, {len(failures)} of {done} requests failed {failures[:3] or ''}")
-        good = not failures and done > 100
-        passed, failed = passed + good, failed + (not good)
-    return passed, failed
-
-
-def kill_behind_balancers(cluster: LocalCluster, coordinator: subprocess.Popen[bytes], work: Path) -> tuple[int, int]:
-    gateways = []
-    second = None
-    if (cluster.binaries / "tusk_sqlworker").exists():
-        gateways = [SECOND_GATEWAY]
-        words = ["--set", f"sql.address={SECOND_GATEWAY}:5432", "--set", f"sql.http_address={SECOND_GATEWAY}:5480"]
-        second = cluster.spawn("tusk", "sqlgateway", *words, log=work / "gateway.log")
-        wait_until_ready(SECOND_GATEWAY, 5480)
-    for address in COORDINATORS:
-        wait_until_ready(address, PAGES["coordinator"])
-    start_balancers(cluster, work, gateways)
-    for host in (HAPROXY, NGINX):
-        for role, port in PAGES.items():
-            if role == "coordinator" or second:
-                wait_until_ready(host, port)
-    ask_for_health(work)
-    passed, failed = kill_behind("coordinator", coordinator)
-    if second:
-        good, bad = kill_behind("sqlgateway", second)
-        passed, failed = passed + good, failed + bad
-    return passed, failed
-
-
-def run(tusk: Path, work: Path) -> tuple[int, int]:
-    coordinators = start_coordinators(tusk, work)
-    members = ",".join(f"{address}:2888" for address in COORDINATORS)
-    with LocalCluster("--set", f"coordination.members={members}", nodes=1, subnet=SUBNET, binaries=tusk.parent) as cluster:
-        passed, failed = kill_behind_balancers(cluster, coordinators[0], work)
-        cluster.stop()
-    log_in_to_a_secured_cluster(tusk, work)
-    return passed + 2, failed
+        assert not [failure for client in mine for failure in client.failures], name
+        assert sum(client.done for client in mine) > 100, name
