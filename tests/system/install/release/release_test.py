@@ -1,4 +1,5 @@
 """The files of a release, used as docs/install.md says. Start it with `run`."""
+import json
 import os
 import subprocess
 import tempfile
@@ -9,8 +10,7 @@ import zipfile
 from dataclasses import replace
 from pathlib import Path
 
-import selection
-import yaml
+import pytest
 from containers import (
     PATH,
     Container,
@@ -26,9 +26,13 @@ ROOT = HERE.parents[3]
 DIST = ROOT / "build/dist"
 CONTAINER_FILES = ROOT / "cluster/packaging/container"
 VERSION = tomllib.loads((ROOT / "python/pyproject.toml").read_text())["project"]["version"]
-BARE = Image((Path(os.environ["BARE_SYSTEM"]),))
+BARE = Image((Path(os.environ.get("BARE_SYSTEM", "")),))
 MAX_SECONDS_TO_FIRST_RESULTS = 120
 ARCHIVE_PREFIX = "/home/ann/moved"
+# Debian's Python has the package yaml.
+YAML_TO_JSON = ["/usr/bin/python3", "-c", "import json, sys, yaml; print(json.dumps(yaml.safe_load(sys.stdin)))"]
+
+pytestmark = pytest.mark.skipif("BARE_SYSTEM" not in os.environ, reason="needs the namespaces of tests/system/install/release/run")
 
 
 class Files(unittest.TestCase):
@@ -174,7 +178,7 @@ class Packages(InstallationTest):
         self.check_stream_restart(system)
 
     def test_the_compose_files_nodes_survive_the_loss_of_one_and_keep_their_data_in_volumes(self) -> None:
-        services = yaml.safe_load((CONTAINER_FILES / "compose.yaml").read_text())["services"]
+        services = json.loads(subprocess.check_output(YAML_TO_JSON, input=(CONTAINER_FILES / "compose.yaml").read_bytes()))["services"]
         add_bridged_networks({name: service["networks"]["default"]["ipv4_address"] for name, service in services.items()})
 
         def start_nodes(earlier: dict[str, Container]) -> dict[str, Container]:
@@ -197,7 +201,3 @@ class Packages(InstallationTest):
         self.assertEqual(nodes["node2"].run("tusk dfs -cat /in/1"), "to be to\n")
         self.assertEqual([nodes["node2"].stop(), nodes["node3"].stop()], [0, 0])
         self.assertEqual(start_nodes(nodes)["node2"].run("tusk sql -Atc 'SELECT n FROM t'"), "6\n")
-
-
-if __name__ == "__main__":
-    selection.main()
