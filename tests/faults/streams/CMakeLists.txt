@@ -49,5 +49,5 @@ add_test(NAME stream_compile_errors
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/compile_errors.py ${CMAKE_CXX_COMPILER} -std=c++20 -I${CMAKE_SOURCE_DIR})
 set_tests_properties(stream_compile_errors PROPERTIES LABELS integration TIMEOUT 600)
 
-# For tests/system/streams/sinks/run.
+# For tests/system/streams/sinks.
 tusk_binary(stream_postgres_rows SOURCES postgres_rows.cc DEPS tusk::mapreduce_datastream)

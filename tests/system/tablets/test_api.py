@@ -3,9 +3,10 @@ import itertools
 import os
 import unittest
 import warnings
+from unittest import mock
 
 import grpc
-import selection
+import pytest
 from bigtable import (
     INSTANCE,
     BigtableGrpcTransport,
@@ -26,6 +27,7 @@ from google.cloud.bigtable.data import (
 )
 from local_cluster import LocalCluster
 
+pytestmark = pytest.mark.ci
 NAMES = (f"t{n}" for n in itertools.count())
 YEAR_2100 = 4_102_444_800_000
 
@@ -258,8 +260,7 @@ class OfficialClients(unittest.TestCase):
     """With the variable below, both use anonymous credentials and export no metrics."""
 
     def setUp(self):
-        os.environ["BIGTABLE_EMULATOR_HOST"] = f"{cluster.subnet}.1:8086"
-        os.environ["no_grpc_proxy"] = f"{cluster.subnet}.1"
+        self.enterContext(mock.patch.dict(os.environ, BIGTABLE_EMULATOR_HOST=f"{cluster.subnet}.1:8086", no_grpc_proxy=f"{cluster.subnet}.1"))
         warnings.filterwarnings("ignore", "Connecting to Bigtable emulator")
 
     def test_the_data_client_reads_a_value_of_10_mib(self):
@@ -297,7 +298,3 @@ class OfficialClients(unittest.TestCase):
         self.assertEqual(table.read_row(b"k").cell_value("f", b"q"), b"v")
         table.delete()
         self.assertFalse(table.exists())
-
-
-if __name__ == "__main__":
-    selection.main()

@@ -5,11 +5,10 @@ import itertools
 import unittest
 
 import grpc
-import selection
 from bigtable import Server, Table, bigtable_v2, number, put
-from daemons import metric, running_server
 from google.api_core import exceptions
 from local_cluster import LocalCluster
+from tablet_daemons import metric, running_server
 from waiting import wait_until
 
 NAMES = (f"t{n}" for n in itertools.count())
@@ -140,7 +139,3 @@ class StalledReader(Case):
                 list(scan)
             self.assertEqual(scan.code(), grpc.StatusCode.ABORTED)
         self.assert_other_client_is_served()
-
-
-if __name__ == "__main__":
-    selection.main()

@@ -7,7 +7,6 @@ import re
 import unittest
 
 import happybase
-import selection
 from bigtable import Server, Table, put, status_of
 from google.api_core import exceptions
 from load_calls import call_load, loaded_row
@@ -216,7 +215,3 @@ class Secured(LoadTest):
         self.cluster.tusk("tablets", "grant", "anns", "bob", "write", user="ann")
         self.cluster.output(*command, user="bob")
         self.assertEqual(self.cluster.tusk("tablets", "scan", "anns", user="ann"), "a\tf:x\t1000\t1\n")
-
-
-if __name__ == "__main__":
-    selection.main()

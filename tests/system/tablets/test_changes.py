@@ -12,7 +12,6 @@ import unittest
 from concurrent.futures import ThreadPoolExecutor
 
 import happybase
-import selection
 from bigtable import Message, Server, Table, number, put, status_of
 from google.api_core import exceptions
 from google.protobuf import json_format
@@ -360,7 +359,3 @@ class Streams(unittest.TestCase):
         self.assertTrue(Follower(self.copy.id, start).catch_up() == changes, "the copy has had other changes")
         self.assertTrue(list(self.copy.cells()) == list(self.table.cells()), "the copy has other cells")
         print(f"{len(faults)} faults, {sum(expected.values())} changes, {follower.splits} partitions divided")
-
-
-if __name__ == "__main__":
-    selection.main()

@@ -8,10 +8,10 @@ import time
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 
-import selection
+import pytest
 from bigtable import Server, Table, number, put, status_of
-from histories import Operation, RowHistory, scan_violations
 from local_cluster import LocalCluster, seeded_random, set_flags
+from row_histories import Operation, RowHistory, scan_violations
 from waiting import poll, wait_until
 from workload import LIST_ROWS, UNKNOWN, Workload, retry
 
@@ -100,6 +100,7 @@ def inject(cluster, workload, rng):
 
 
 class Faults(unittest.TestCase):
+    @pytest.mark.ci
     def test_rows_survive(self):
         rng = seeded_random("faults")
         for done in range(0, KILLS, FAULTS_PER_CLUSTER):
@@ -141,6 +142,7 @@ class Faults(unittest.TestCase):
         retry(lambda: workload.tables[1].admin.delete_table({"name": workload.tables[1].name}))
         wait_until(lambda: count_paths("tables") == 0, "the deletion of the table's files")
 
+    @pytest.mark.ci
     def test_a_thawed_owner_serves_no_stale_read(self):
         with LocalCluster("--tablets", nodes=NODES) as cluster:
             workload = Workload(cluster, (b"50", b"a0"))
@@ -221,6 +223,7 @@ class Checkers(unittest.TestCase):
             retry(lambda: workload.begin_read(workload.tables[1], LIST_ROWS[0])())
             self.assertRegex(workload.violations()[0], "missed an append")
 
+    @pytest.mark.ci
     def test_each_anomaly_of_a_row_is_found(self):
         a, b, c = b"aaaa", b"bbbb", b"cccc"
         # The append of c has failed, and so may or may not take effect.
@@ -235,13 +238,10 @@ class Checkers(unittest.TestCase):
         for anomaly, more in impossible.items():
             self.assertNotEqual(list(RowHistory(attempts, good + [Operation(*one) for one in more]).violations()), [], anomaly)
 
+    @pytest.mark.ci
     def test_each_anomaly_of_a_scan_is_found(self):
         a, b, gone = (b"a", [b"1", b"1"]), (b"b", [b"2", b"2"]), (b"c", [b"3", b"3"])
         present, absent = {b"a": b"1"}, {b"c"}
         self.assertEqual(list(scan_violations([a, b], present, absent)), [])
         for rows in [b], [b, a], [a, a], [a, gone], [a, (b"b", [b"2"])], [(b"a", [b"0", b"0"])]:
             self.assertNotEqual(list(scan_violations(rows, present, absent)), [], rows)
-
-
-if __name__ == "__main__":
-    selection.main()

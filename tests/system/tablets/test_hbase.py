@@ -10,13 +10,14 @@ from pathlib import Path
 
 import happybase
 import hbase_scenario
-import selection
+import pytest
 from bigtable import Server, Table, put
 from google.api_core import exceptions
 from Hbase_thrift import AlreadyExists, IllegalArgument, IOError, Mutation
 from local_cluster import ROOT, LocalCluster
 from thriftpy2.thrift import TApplicationException
 
+pytestmark = pytest.mark.ci
 NAMES = (f"t{n}" for n in itertools.count())
 
 
@@ -223,7 +224,3 @@ class WhileServersFail(Case):
         cluster.kill("node1/tabletserver")
         self.addCleanup(cluster.restart, "down")
         self.assertEqual([first, *scan], [(key, {b"f:x": key}) for key in keys])
-
-
-if __name__ == "__main__":
-    selection.main()

@@ -7,14 +7,14 @@ from pathlib import Path
 
 import apache_hbase
 import maven
-import selection
+import pytest
 from apache_hadoop import write_configuration
-from daemons import metric, page
 from kerberos_realm import REALM, KerberosRealm
 from local_cluster import LocalCluster, set_flags
+from tablet_daemons import metric, page
 from waiting import wait_until
 
-SEED = int(os.environ.get("TUSK_TEST_SEED", random.randrange(10**9)))
+SEED = int(os.environ["TUSK_TEST_SEED"])
 KILLS = max(3, int(os.environ.get("TUSK_TEST_KILLS", "0")) // 10)
 CALLS = 10_000
 NODES = (1, 2, 3)
@@ -50,7 +50,6 @@ class SameAsHbase(unittest.TestCase):
         def transcript(configuration):
             return subprocess.run(java(configuration, "RandomCalls", SEED, CALLS), stdout=subprocess.PIPE, text=True, check=True, timeout=1800).stdout.splitlines()
 
-        print(f"seed {SEED}")
         with LocalCluster(*apache_hbase.PORT_FLAGS) as cluster:
             ours = transcript(apache_hbase.configuration_for(cluster))
         with apache_hbase.real_hbase() as (configuration, _):
@@ -61,9 +60,9 @@ class SameAsHbase(unittest.TestCase):
         self.assertEqual(len(differences), 0, "\n" + "\n".join(differences[:10]))
 
 
+@pytest.mark.ci
 class Faults(Case):
     def test_increments_count_once_and_scans_miss_nothing_through_splits_and_kills(self):
-        print(f"seed {SEED}")
         cluster = self.enterContext(LocalCluster(*apache_hbase.PORT_FLAGS, "--set", "tablets.split_size=256KiB"))
         ask = self.client(apache_hbase.configuration_for(cluster), "hbase.client.pause=10", "hbase.client.retries.number=200", "hbase.ipc.client.failed.servers.expiry=100")
         self.assert_done(ask, "namespace shop", "create shop:counters", "create rows", "fill rows 2000", "keep-scanning rows 2000",
@@ -89,6 +88,7 @@ class Faults(Case):
             self.assertRegex(ask(command), f"DoNotRetryIOException.*{named}.* is not supported")
 
 
+@pytest.mark.ci
 class Administration(Case):
     def test_metrics_count_rows_and_a_truncation_undoes_the_splits_of_a_size_limit(self):
         cluster = self.enterContext(LocalCluster(*apache_hbase.PORT_FLAGS))
@@ -129,7 +129,3 @@ class Secured(Case):
         self.assertIn("the cluster is secured", nobody("list all"))
         cluster.tusk("security", "revoke", "--user", "ann")
         wait_until(lambda: "AccessDeniedException" in ann("scan anns 3000"), "the revocation")
-
-
-if __name__ == "__main__":
-    selection.main()

@@ -6,11 +6,10 @@ import signal
 import socket
 import unittest
 
-import selection
 from bigtable import Server, Table, put
-from daemons import metric, running_server
 from google.api_core import exceptions
 from local_cluster import LocalCluster
+from tablet_daemons import metric, running_server
 from waiting import wait_until
 
 NODES = (1, 2)
@@ -144,7 +143,3 @@ class Backup(unittest.TestCase):
         restored.mutate(b"n", put("f:x", b"3"))
         self.assertEqual(restored.values(), "1 3 2")
         restored.admin.delete_table({"name": restored.name})
-
-
-if __name__ == "__main__":
-    selection.main()

@@ -3,7 +3,6 @@ import itertools
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 
-import selection
 from local_cluster import LocalCluster
 
 NAMES = (f"t{n}" for n in itertools.count())
@@ -93,7 +92,3 @@ class Verbs(unittest.TestCase):
         mapper = f"sh -c '{shell} count {self.table}; {shell} truncate {self.table} 2>&1 | cut -d\\; -f1; cat'"
         cluster.tusk("job", "streaming", "-input", "/shared/in", "-output", "/shared/out", "-numReduceTasks", "0", "-mapper", mapper, user="bob")
         self.assertRegex(cluster.tusk("dfs", "-cat", "/shared/out/part-*"), r"^1\s+.*user bob lacks the permission admin")
-
-
-if __name__ == "__main__":
-    selection.main()

@@ -8,7 +8,7 @@ import unittest
 import urllib.request
 
 import grpc
-import selection
+import pytest
 from bigtable import (
     INSTANCE,
     BigtableGrpcTransport,
@@ -19,13 +19,14 @@ from bigtable import (
     bigtable_v2,
     put,
 )
-from daemons import server_command
 from google.api_core import exceptions
 from load_calls import call_load, loaded_row
 from local_cluster import BIN, ROOT, LocalCluster
 from snapshot_calls import SnapshotCalls
+from tablet_daemons import server_command
 from waiting import wait_until
 
+pytestmark = pytest.mark.ci
 NAMES = (f"t{n}" for n in itertools.count())
 OPTIONS = [("grpc.enable_http_proxy", 0), ("grpc.use_local_subchannel_pool", 1), ("grpc.http2.bdp_probe", 0)]
 ROLES = {"read": "roles/bigtable.reader", "write": "roles/bigtable.user", "admin": "roles/bigtable.admin"}
@@ -336,7 +337,3 @@ class Storage(unittest.TestCase):
         self.assertEqual(Table(Login("ann"), name).values(), "1 2")
         self.assertEqual(Table(Login(cluster.output("id", "-un").strip()), "old").values(), "kept")
         self.assertTrue(catalog_is_closed())
-
-
-if __name__ == "__main__":
-    selection.main()

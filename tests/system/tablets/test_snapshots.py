@@ -13,14 +13,15 @@ import threading
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 
-import selection
+import pytest
 from bigtable import Server, Table, put, status_of
-from daemons import metric
 from google.api_core import exceptions
 from local_cluster import BIN, LocalCluster, seeded_random, set_flags
 from snapshot_calls import SnapshotCalls
+from tablet_daemons import metric
 from waiting import wait_until
 
+pytestmark = pytest.mark.ci
 NODES = 3
 FAULTS = int(os.environ.get("TUSK_TEST_SNAPSHOT_FAULTS", "1"))
 CONDITIONS = int(os.environ.get("TUSK_TEST_KEY_CONDITIONS", "10"))
@@ -354,7 +355,3 @@ class Jobs(unittest.TestCase):
         cluster.tusk("dfs", "-put", "-", "/lines", stdin="kb\nx\n")
         cluster.expect(BIN / "union_of_inputs", "one", "/lines", "three", "/union", "--row-prefix", "k")
         self.assertEqual(cluster.tusk("dfs", "-cat", "/union/part-*"), "ka\t1\nkb\t2\nkc\t3\nkd\t1\nx\t2\n")
-
-
-if __name__ == "__main__":
-    selection.main()

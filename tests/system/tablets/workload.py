@@ -9,7 +9,7 @@ import grpc
 from bigtable import Server, Table, number, put
 from google.api_core import exceptions
 from google.cloud import bigtable_v2
-from histories import TOKEN_BYTES, Operation, RowHistory, scan_violations
+from row_histories import TOKEN_BYTES, Operation, RowHistory, scan_violations
 from waiting import wait_until
 
 # After these errors it is unknown whether a write happened. No other error may occur.

@@ -13,7 +13,7 @@ import time
 import unittest
 from pathlib import Path
 
-import selection
+import pytest
 from flow_cluster import FlowCluster, children_of, kill_processes
 from local_cluster import seeded_random
 from postgres_server import PASSWORD, PostgresServer
@@ -80,6 +80,7 @@ def kill_one(cluster: FlowCluster, victim: str, rng: random.Random) -> bool:
     return True
 
 
+@pytest.mark.ci
 class Kills(unittest.TestCase):
     def test_no_run_is_missing_and_no_step_takes_effect_twice(self) -> None:
         rng = seeded_random("workflow kills")
@@ -133,7 +134,3 @@ class Kills(unittest.TestCase):
             self.assertIn((command["state"], command.get("error_code"), executed[day]), [("succeeded", None, 1), ("failed", "lost", 0), ("failed", "lost", 1)])
             continued += cluster.tusk("flow", "logs", "killed", day).count("tusk flow: the")
         print(f"{kills.total()} kills {dict(kills)}, {len(runs)} runs, {continued} notes of interrupted steps, {lost} commands reported as lost")
-
-
-if __name__ == "__main__":
-    selection.main()

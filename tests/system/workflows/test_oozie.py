@@ -2,7 +2,7 @@
 import re
 import tarfile
 
-import selection
+import pytest
 from flow_cluster import FlowTest
 from waiting import wait_until
 
@@ -46,6 +46,7 @@ class OozieTest(FlowTest):
         return [line.split()[-1].removeprefix(path + "/") for line in self.cluster.tusk("dfs", "-ls", "-R", path).splitlines()]
 
 
+@pytest.mark.ci
 class Jobs(OozieTest):
     def test_a_rerun_continues_after_what_has_succeeded(self):
         flags = self.deploy("rerun", {"note.sh": 'tusk dfs -touchz "$1"\nprintf "name : it\'s \\\\\\\\u00e9\\n"\n', "in/1": "", "workflow.xml": workflow(
@@ -294,7 +295,3 @@ class Secured(OozieTest):
         self.assertIn("FS014", self.oozie("job", "-info", job))
         self.assertEqual(self.cluster.tusk("dfs", "-stat", "%u", "/user/ann/made"), "ann\n")
         self.cluster.expect("tusk", "oozie", "job", "-rerun", job, "-Doozie.wf.rerun.failnodes=true", user="bob", code=1)
-
-
-if __name__ == "__main__":
-    selection.main()

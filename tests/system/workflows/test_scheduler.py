@@ -5,7 +5,7 @@ import os
 import shutil
 import urllib.request
 
-import selection
+import pytest
 from flow_cluster import DAY, FlowTest
 from waiting import wait_until
 
@@ -148,6 +148,7 @@ class Group(FlowTest):
         wait_until(lambda: b"large9" in opener.open(standby + "/flows?format=json").read(), "the leader's page", retry_on=(OSError,))
 
 
+@pytest.mark.ci
 class Secured(FlowTest):
     FLAGS = ("--secure",)
 
@@ -188,7 +189,3 @@ class Secured(FlowTest):
         self.assertIn("ermission denied", self.cluster.refused("dfs", "-ls", logs, user="bob"))
         self.assertIn("confidential", self.cluster.tusk("flow", "logs", "anns"))
         self.cluster.tusk("flow", "remove", "anns")
-
-
-if __name__ == "__main__":
-    selection.main()

@@ -3,12 +3,13 @@ from __future__ import annotations
 
 import unittest
 
-import selection
+import pytest
 from flow_cluster import DAY, FlowCluster, FlowTest, kill_processes
 from postgres_server import PASSWORD, PostgresServer
 from waiting import wait_until
 
 
+@pytest.mark.ci
 class Commands(FlowTest):
     FLAGS = ("--set", "mapreduce.map_slots=1", "--set", "scheduler.step_log_bytes=2k")
 
@@ -189,6 +190,7 @@ class Imports(FlowTest):
         self.assertEqual(self.cluster.tusk("dfs", "-cat", "/appended/part-*").split(), ["1", "2"])
 
 
+@pytest.mark.ci
 class Environment(unittest.TestCase):
     def test_a_step_has_its_own_cluster_and_zone_whatever_the_daemons_inherit(self) -> None:
         cluster = FlowCluster(nodes=1)
@@ -208,7 +210,3 @@ class Environment(unittest.TestCase):
         cluster.tusk("flow", "run", "zoned", DAY)
         self.assertEqual(cluster.csv_rows("SELECT * FROM seen ORDER BY 1"), ["hive,1709218800", "own,1709251200", "sql,1709218800"])
         self.assertIn("midnight=1709218800", cluster.tusk("flow", "logs", "zoned"))
-
-
-if __name__ == "__main__":
-    selection.main()

@@ -1,4 +1,4 @@
-# tests/system/streams/kafka/run runs it beside Apache Kafka's server.
+# test_topics.py runs these beside Apache Kafka's server.
 if(TARGET PkgConfig::rdkafka)
   tusk_binary(copy_topic SOURCES copy_topic.cc DEPS tusk::mapreduce_datastream)
   tusk_binary(two_writers SOURCES two_writers.cc DEPS tusk::mapreduce_datastream_kafka)

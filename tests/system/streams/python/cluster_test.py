@@ -12,6 +12,7 @@ import unittest
 from pathlib import Path
 
 import ledger
+import pytest
 from local_cluster import BIN, ROOT, LocalCluster, seeded_random, set_flags
 from memory_test import HERE, example_of_manual, peer_results
 from postgres_server import PostgresServer
@@ -83,6 +84,7 @@ class Addresses(unittest.TestCase):
         self.assertEqual(lines_in("/uri/other"), [])
 
 
+@pytest.mark.ci
 class Kills(unittest.TestCase):
     def test_results_are_exactly_once_through_kills_and_rescaling(self):
         chance, count = seeded_random("kills"), 0
@@ -102,7 +104,7 @@ class Kills(unittest.TestCase):
         self.addCleanup(cluster.run, "tusk", "stream", "cancel", "ledger")
         append(30)
         wait_for_results()
-        for kill in range(int(os.environ["TUSK_TEST_KILLS"])):
+        for kill in range(int(os.environ.get("TUSK_TEST_KILLS", "3"))):
             append(chance.randrange(1, 600))
             if kill % 5 == 2:
                 cluster.tusk("stream", "restart", "ledger", "--parallelism", str((1, 3, 2)[kill // 5 % 3]))

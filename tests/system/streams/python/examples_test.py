@@ -12,23 +12,13 @@ from pathlib import Path
 
 import flink_jars
 import maven
-from local_cluster import BIN, ROOT, LocalCluster, set_flags
-from servers import Broker, Topics
+from kafka_servers import Broker, Topics
+from local_cluster import ROOT, LocalCluster, set_flags
 from waiting import wait_until
 
 PEER = ROOT / "build/pyflink"
 LACKING = re.compile(r"pyflink\.table|connectors\.(elasticsearch|pulsar)")
 READING = "start reading data from kafka\n"
-
-
-def kafka_class_path():
-    jars = maven.libraries("kafka", "org.apache.kafka:kafka_2.13:4.1.1", "org.slf4j:slf4j-simple:1.7.36")
-    return maven.compiled(jars, ROOT / "tests/system/streams/kafka/Topics.java")
-
-
-def download():
-    kafka_class_path()
-    flink_jars.class_path()
 
 
 def examples(with_kafka):
@@ -62,7 +52,7 @@ def on_pyflink(name, text, is_complete=None):
 
 
 def on_tusk(name, text, is_complete=None, cluster=None):
-    environment = cluster.environment() if cluster else os.environ | {"PATH": f"{os.environ['PATH']}:{BIN}"}
+    environment = cluster.environment() if cluster else dict(os.environ)
     return output_of(sys.executable, name, re.sub(r"(?m)^from pyflink\.", "from tusk.", text), environment, is_complete)
 
 
@@ -88,10 +78,10 @@ class Kafka(unittest.TestCase):
     def setUp(self):
         self.assertIn("TUSK_TEST_OWN_NETWORK", os.environ, "run this with the script `examples`")
         self.cluster = self.enterContext(LocalCluster(*set_flags({"dfs.replication": "1"}), nodes=1))
-        broker = Broker(kafka_class_path(), self.cluster.scratch, "127.0.0.1")
+        broker = Broker(self.cluster.scratch, "127.0.0.1")
         self.addCleanup(broker.kill)
         broker.start()
-        self.topics = self.enterContext(contextlib.closing(Topics(kafka_class_path(), self.cluster.scratch, broker.address)))
+        self.topics = self.enterContext(contextlib.closing(Topics(self.cluster.scratch, broker.address)))
 
     def results(self, run, name, text, **options):
         """Returns the printed lines and the messages in the topic."""

@@ -39,6 +39,7 @@ def output_of(*words):
 
 
 class PeerResults(unittest.TestCase):
+    in_ci = True
     maxDiff = None
 
     def test_the_exercises_give_the_results_of_pyflink(self):

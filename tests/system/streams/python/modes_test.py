@@ -56,6 +56,8 @@ class BatchMode(unittest.TestCase):
 
 
 class WatermarksAfterKeyBy(unittest.TestCase):
+    in_ci = True
+
     def setUp(self):
         self.env = StreamExecutionEnvironment.get_execution_environment()
 

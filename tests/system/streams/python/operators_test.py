@@ -6,6 +6,7 @@ import decimal
 import operator
 import unittest
 
+import pytest
 from fake_task import FakeTask
 from tusk._runtime.failures import FunctionFailure
 from tusk._runtime.keys import decode_key, encode_key
@@ -25,6 +26,7 @@ from tusk.datastream.window import (
     TumblingProcessingTimeWindows,
 )
 
+pytestmark = pytest.mark.ci
 MAX = 2**63 - 1
 LATE = OutputTag("late")
 ms = Time.milliseconds

@@ -6,10 +6,12 @@ import subprocess
 import sys
 import unittest
 
+import pytest
 from tusk import UnsupportedError
 from tusk.common import Configuration, RestartStrategies
 from tusk.datastream import StreamExecutionEnvironment, TimeCharacteristic
 
+pytestmark = pytest.mark.ci
 PROGRAM = """
 from tusk.common import *
 from tusk.datastream import *

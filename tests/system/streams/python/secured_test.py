@@ -15,7 +15,7 @@ from python_frames import python_with_frames
 class OrdinaryUser(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        settings = {"dfs.replication": "1", "mapreduce.map_slots": "3", "isolation.read_paths": f"{Path(sys.prefix).resolve()},{sys.base_prefix}"}
+        settings = {"dfs.replication": "1", "mapreduce.map_slots": "3", "isolation.read_paths": f"{Path(sys.executable).parents[1].resolve()},{sys.base_prefix}"}
         cls.cluster = cls.enterClassContext(LocalCluster("--secure", *set_flags(settings), nodes=1, masters=3))
         cls.cluster.tusk("dfs", "-mkdir", "-p", "/user/ann")
         cls.cluster.tusk("dfs", "-chown", "ann", "/user/ann")
@@ -47,7 +47,9 @@ env.execute()""")
         self.cluster.root.chmod(0o755)
         venv.create(scratch / "venv", symlinks=True)
         (scratch / "prints.py").write_text(HEADER + "env.from_collection([21]).map(lambda n: f'twice is {2 * n}').print()\nenv.execute()")
-        self.cluster.expect(scratch / "venv/bin/python", "-m", "tusk.run", "--parallelism", "1", "prints.py", user="ann", env={"PYTHONPATH": os.pathsep.join(sys.path)})
+        [packages] = Path(sys.executable).parents[1].glob("lib/*/site-packages")
+        path = f"{os.environ['PYTHONPATH']}:{packages}"
+        self.cluster.expect(scratch / "venv/bin/python", "-m", "tusk.run", "--parallelism", "1", "prints.py", user="ann", env={"PYTHONPATH": path})
         logs = self.cluster.expect("tusk", "stream", "logs", "prints", user="ann").stdout
         self.assertIn("twice is 42", logs)
         self.assertRegex(logs, "cannot use .*venv/bin/python")

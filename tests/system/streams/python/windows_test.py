@@ -8,6 +8,7 @@ from collections.abc import Iterable, Iterator
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
+import pytest
 from fake_task import FakeTask
 from local_cluster import BIN, LocalCluster, seeded_random, set_flags
 from tusk.common import Time
@@ -20,6 +21,7 @@ from tusk.datastream.window import (
 from waiting import poll
 from window_model import END_OF_TIME, SHAPES, Case, Event, Result, expected, random_case
 
+pytestmark = pytest.mark.ci
 CHANCE = seeded_random("windows")
 CASES = [random_case(CHANCE) for _ in range(4)]
 VIEW_DELAY_MS = 3000

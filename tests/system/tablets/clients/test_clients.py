@@ -3,11 +3,9 @@ import os
 import select
 import shutil
 import socket
-import sys
 import unittest
 from pathlib import Path
 
-import selection
 from local_cluster import ROOT, LocalCluster
 
 HERE = Path(__file__).resolve().parent
@@ -37,7 +35,7 @@ class Clients(unittest.TestCase):
         (cluster.scratch / "tests").symlink_to(source)
         # Each suite expects an instance of its own, and all instances of a cluster share their tables.
         for suite in ("data", "v2_client"):
-            report = cluster.output(sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider", "--tb=short", "--disable-warnings",
+            report = cluster.output(PACKAGES / "python/bin/python", "-m", "pytest", "-q", "-p", "no:cacheprovider", "--tb=short", "--disable-warnings",
                                     "-c", "tests/system/pytest.ini", f"tests/system/{suite}", timeout=1200)
             print(suite, report.splitlines()[-1])
 
@@ -82,7 +80,3 @@ class Clients(unittest.TestCase):
         cbt("deleteallrows", "cbt")
         self.assertEqual(cbt("count", "cbt"), "0\n")
         cbt("deletetable", "cbt")
-
-
-if __name__ == "__main__":
-    selection.main()

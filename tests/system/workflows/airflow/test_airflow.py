@@ -1,12 +1,14 @@
 """Airflow's own operators drive a cluster. The DAG and the connections are taken from the manual."""
 import re
+import subprocess
 import unittest
 
-import selection
 from local_cluster import ROOT, LocalCluster
 
 PAGE = (ROOT / "docs/workflows/airflow.md").read_text()
-AIRFLOW = ROOT / "build/airflow-tools/bin/airflow"
+TOOLS = ROOT / "build/airflow-tools"
+AIRFLOW = TOOLS / "bin/airflow"
+PACKAGES = ("apache-airflow", "apache-airflow-providers-apache-hdfs", "apache-airflow-providers-postgres")
 
 
 def block(language):
@@ -15,6 +17,7 @@ def block(language):
 
 class Airflow(unittest.TestCase):
     def test_the_manuals_dag_runs_and_can_be_repeated(self):
+        subprocess.run([ROOT / "tests/harness/python_tools", TOOLS, *PACKAGES], check=True)
         cluster = self.enterContext(LocalCluster("--flows", nodes=1))
         home = cluster.scratch
         (home / "dags").mkdir()
@@ -31,7 +34,3 @@ class Airflow(unittest.TestCase):
             cluster.expect(AIRFLOW, "dags", "test", "hits", "2026-01-05", timeout=600)
             self.assertEqual(cluster.tusk("sql", "-At", "-c", "SELECT * FROM hits ORDER BY page").split(), ["2026-01-05|/home|2", "2026-01-05|/shop|1"])
             self.assertEqual(cluster.tusk("sql", "-At", "-c", "SELECT * FROM totals").split(), ["2026-01-05|3"])
-
-
-if __name__ == "__main__":
-    selection.main()

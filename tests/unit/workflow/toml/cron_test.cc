@@ -1,4 +1,4 @@
-// tests/system/workflows/oracles.py compares many more Unix expressions with croniter and zoneinfo.
+// tests/system/workflows/test_oracles.py compares many more Unix expressions with croniter and zoneinfo.
 #include "workflow/schedule/cron.h"
 
 #include <gmock/gmock.h>

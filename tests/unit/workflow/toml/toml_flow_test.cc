@@ -1,4 +1,4 @@
-// tests/system/workflows/oracles.py gives the quoted values to a real shell and to the SQL gateway.
+// tests/system/workflows/test_oracles.py gives the quoted values to a real shell and to the SQL gateway.
 #include "workflow/toml/toml_flow.h"
 
 #include <gmock/gmock.h>

@@ -1,9 +1,9 @@
-"""Compares what `tusk flow plan` prints with croniter and zoneinfo, and gives its scripts to real shells and interpreters (tests/system/workflows/oracles)."""
+"""Compares what `tusk flow plan` prints with croniter and zoneinfo, and gives its scripts to real shells and interpreters."""
 import hashlib
 import json
+import os
 import shutil
 import subprocess
-import sys
 import tempfile
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
@@ -12,8 +12,9 @@ from typing import Any
 from zoneinfo import ZoneInfo
 
 from croniter import croniter
-from local_cluster import BIN, LocalCluster, seeded_random
+from local_cluster import BIN, LocalCluster
 
+SCHEDULES = int(os.environ.get("TUSK_TEST_SCHEDULES", "22"))
 # Each zone changes its clocks within two days of its date: by an hour, at midnight, by half an hour, or by a whole day.
 CHANGES = [("America/Los_Angeles", "2024-03-09"), ("America/Los_Angeles", "2024-11-02"), ("Europe/Berlin", "2051-10-28"),
            ("America/Sao_Paulo", "2018-11-03"), ("America/Sao_Paulo", "2019-02-15"), ("America/Havana", "2024-11-02"),
@@ -38,12 +39,12 @@ def plan(text: str, *flags: str) -> Any:
     return json.loads(done.stdout)
 
 
-def random_field(random: Random, first: int, last: int) -> str:
+def random_field(rng: Random, first: int, last: int) -> str:
     def item() -> str:
-        low, high = sorted(random.sample(range(first, last + 1), 2))
-        return random.choice([str(low), f"{low}-{high}", f"{low}-{high}/{random.randint(1, 5)}"])
+        low, high = sorted(rng.sample(range(first, last + 1), 2))
+        return rng.choice([str(low), f"{low}-{high}", f"{low}-{high}/{rng.randint(1, 5)}"])
 
-    return random.choice(["*", f"*/{random.randint(2, last // 2)}", item(), f"{item()},{item()}"])
+    return rng.choice(["*", f"*/{rng.randint(2, last // 2)}", item(), f"{item()},{item()}"])
 
 
 def expected_times(expression: str, zone: ZoneInfo, begin: datetime, end: datetime) -> list[int]:
@@ -64,15 +65,14 @@ def expected_times(expression: str, zone: ZoneInfo, begin: datetime, end: dateti
     return times
 
 
-def schedules_agree_with_croniter_and_zoneinfo(count: int) -> None:
-    random = seeded_random("schedules")
-    for number in range(count):
+def test_schedules_agree_with_croniter_and_zoneinfo(rng: Random) -> None:
+    for number in range(SCHEDULES):
         if number % 2 == 0:
             name, day = CHANGES[number // 2 % len(CHANGES)]
-            expression, days = f"{random_field(random, 0, 59)} {random.choice(['*', '0-3', '1,23', '2', random_field(random, 0, 23)])} * * *", 4
+            expression, days = f"{random_field(rng, 0, 59)} {rng.choice(['*', '0-3', '1,23', '2', random_field(rng, 0, 23)])} * * *", 4
         else:
-            name, day, days = "Asia/Kathmandu", f"{random.randint(2000, 2100)}-{random.randint(1, 12):02}-01", 45
-            expression = f"7 3 {random_field(random, 1, 28)} {random_field(random, 1, 12)} {random_field(random, 0, 6)}"
+            name, day, days = "Asia/Kathmandu", f"{rng.randint(2000, 2100)}-{rng.randint(1, 12):02}-01", 45
+            expression = f"7 3 {random_field(rng, 1, 28)} {random_field(rng, 1, 12)} {random_field(rng, 0, 6)}"
         begin, zone = datetime.fromisoformat(day).replace(tzinfo=UTC), ZoneInfo(name)
         end = begin + timedelta(days=days)
         runs = plan(f"schedule = '{expression}'\nzone = '{name}'\nstep.a = {{ run = 'true', makes = '/${{day-1}}/${{hour-2:%FT%H%z}}' }}",
@@ -90,7 +90,7 @@ def planned_steps(key: str, scripts: list[str], value: str) -> Any:
     return plan("parameters.v = ''\n" + steps, "--param", f"v={value}")[0]["steps"]
 
 
-def shells_print_each_value_unchanged() -> None:
+def test_shells_print_each_value_unchanged() -> None:
     with tempfile.TemporaryDirectory() as directory:
         for value in VALUES:
             for step in planned_steps("run", SHELL_SCRIPTS, value):
@@ -101,7 +101,7 @@ def shells_print_each_value_unchanged() -> None:
         assert not list(Path(directory).iterdir())
 
 
-def queries_return_each_value_unchanged() -> None:
+def test_queries_return_each_value_unchanged() -> None:
     with LocalCluster(nodes=1) as cluster:
         for key, verb, forms in (("sql", ("sql", "-At"), SQL_VALUES), ("hive", ("hive", "-S"), HIVE_VALUES)):
             script = "".join(f"SELECT md5({form});\n" for form in forms)
@@ -110,7 +110,7 @@ def queries_return_each_value_unchanged() -> None:
             assert cluster.tusk(*verb, "-f", "script").split() == wanted, key
 
 
-def pig_stores_each_value_unchanged() -> None:
+def test_pig_stores_each_value_unchanged() -> None:
     with tempfile.TemporaryDirectory() as directory:
         work = Path(directory)
         (work / "in").write_text("x\n")
@@ -120,13 +120,3 @@ def pig_stores_each_value_unchanged() -> None:
         subprocess.run([BIN / "tusk", "pig", "-x", "local", "all.pig"], cwd=work, capture_output=True, check=True)
         for number, value in enumerate(VALUES):
             assert json.loads(next((work / f"out{number}").glob("part*")).read_text()) == {"a": value, "b": value}
-
-
-if __name__ == "__main__":
-    schedules_agree_with_croniter_and_zoneinfo(int(sys.argv[1]) if len(sys.argv) > 1 else 22)
-    shells_print_each_value_unchanged()
-    if (BIN / "tusk_sqlworker").exists():
-        queries_return_each_value_unchanged()
-    if (BIN / "tusk_pig").exists():
-        pig_stores_each_value_unchanged()
-    print("schedules and quoted values agree with their oracles")

@@ -1,22 +1,30 @@
 """Apache Kafka's server, one process that may be killed, and Kafka's Java client (Topics.java)."""
 
+import functools
 import pathlib
 import signal
 import socket
 import subprocess
 
+import maven
 from waiting import poll
 
 JAVA = ["java", "-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn"]
 PATIENCE = 60  # seconds, for a server to answer
 
 
+@functools.cache
+def class_path() -> str:
+    jars = maven.libraries("kafka", "org.apache.kafka:kafka_2.13:4.1.1", "org.slf4j:slf4j-simple:1.7.36")
+    return maven.compiled(jars, pathlib.Path(__file__).with_name("Topics.java"))
+
+
 class Broker:
     """Keeps its data from one start to the next."""
 
-    def __init__(self, classpath: str, work: pathlib.Path, host: str) -> None:
+    def __init__(self, work: pathlib.Path, host: str) -> None:
         """Make room for its data."""
-        self.classpath, self.host, self.address = classpath, host, f"{host}:9092"
+        self.host, self.address = host, f"{host}:9092"
         self.settings, self.log = work / "server.properties", work / "broker.log"
         self.process: subprocess.Popen[bytes] | None = None
         self.settings.write_text(
@@ -42,7 +50,7 @@ class Broker:
     def run(self, *words: str) -> subprocess.Popen[bytes]:
         """Start a class of the server's."""
         with self.log.open("ab") as log:
-            return subprocess.Popen([*JAVA, "-cp", self.classpath, *words], stdout=log, stderr=log)
+            return subprocess.Popen([*JAVA, "-cp", class_path(), *words], stdout=log, stderr=log)
 
     def start(self) -> None:
         """Return when it takes connections."""
@@ -67,12 +75,12 @@ class Broker:
 class Topics:
     """Asks Kafka's Java client, one thing at a time."""
 
-    def __init__(self, classpath: str, work: pathlib.Path, address: str) -> None:
+    def __init__(self, work: pathlib.Path, address: str) -> None:
         """Start its process."""
         self.log, self.answers = work / "client.log", work / "records"
         with self.log.open("ab") as log:
             self.process = subprocess.Popen(
-                [*JAVA, "-cp", classpath, "Topics", address], stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=log, text=True
+                [*JAVA, "-cp", class_path(), "Topics", address], stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=log, text=True
             )
 
     def begin(self, *words: object) -> None:

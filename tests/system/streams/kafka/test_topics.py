@@ -1,6 +1,5 @@
-"""Cases of streams that read and write topics; tests/system/streams/kafka/run fetches Kafka and runs them."""
+"""Streams that read and write topics. Kafka's Java client reads what is committed, also while tasks, driver and server are killed."""
 
-import argparse
 import json
 import os
 import pathlib
@@ -8,33 +7,27 @@ import random
 import signal
 import socket
 import subprocess
-import sys
 import time
 from collections.abc import Iterator
 from contextlib import closing
 from functools import partial
 
+import pytest
+from kafka_servers import Broker, Topics
 from local_cluster import BIN, ROOT, LocalCluster, set_flags
-from servers import Broker, Topics
 from waiting import wait_until
 
-MANY = 2000000  # records, to be measured
+pytestmark = pytest.mark.cluster(*set_flags({"dfs.replication": "1", "mapreduce.map_slots": "2"}), nodes=1)
 PATIENCE = 60  # seconds, for something that must come
-SETTINGS = {"dfs.replication": "1", "mapreduce.map_slots": "2"}
 Records = dict[int, list[tuple[str, str]]]
 
 
 class World:
     """What the cases share: a cluster, a broker, and who asks it."""
 
-    def __init__(self, cluster: LocalCluster, options: argparse.Namespace) -> None:
-        """Start the broker."""
-        self.cluster, self.subnet, self.work, self.random = cluster, cluster.subnet, cluster.scratch, random.Random(options.seed)
-        self.broker = Broker(options.classpath, self.work, f"{options.subnet}.250")
-        self.broker.start()
-        self.servers = self.broker.address
-        self.topics = Topics(options.classpath, self.work, self.servers)
-        self.writer = Topics(options.classpath, self.work, self.servers)
+    def __init__(self, cluster: LocalCluster, broker: Broker, topics: Topics) -> None:
+        self.cluster, self.subnet, self.work = cluster, cluster.subnet, cluster.scratch
+        self.broker, self.servers, self.topics = broker, broker.address, topics
 
     def create(self, name: str, partitions: int) -> None:
         """Make a topic, and those that copy_topic writes."""
@@ -74,11 +67,17 @@ class World:
             return False
         return True
 
-    def close(self) -> None:
-        """End all processes."""
-        self.topics.close()
-        self.writer.close()
-        self.broker.kill()
+
+@pytest.fixture
+def world(cluster: LocalCluster, broker: Broker, topics: Topics) -> World:
+    return World(cluster, broker, topics)
+
+
+@pytest.fixture
+def writer(world: World) -> Iterator[Topics]:
+    """A second client, which writes in the background."""
+    with closing(Topics(world.work, world.servers)) as client:
+        yield client
 
 
 def size(records: Records) -> int:
@@ -108,23 +107,24 @@ def expect_copied(world: World, name: str) -> None:
     expect("the counts", counts, expected)
 
 
-def each_event_is_there_once_whatever_is_killed(world: World) -> None:
+@pytest.mark.ci
+def test_each_event_is_there_once_whatever_is_killed(world: World, writer: Topics, rng: random.Random) -> None:
     """Tasks, driver and broker get SIGKILL while events flow."""
     world.create("events", 4)
     world.run(*world.copy("events", "--parallelism", "2"))
-    world.writer.begin("write", "events", 0, 20000, 2000)
+    writer.begin("write", "events", 0, 20000, 2000)
     victims = ["task", "driver", "broker", "driver"]
-    world.random.shuffle(victims)
+    rng.shuffle(victims)
     for victim in victims:
-        time.sleep(world.random.uniform(0.5, 2.5))
+        time.sleep(rng.uniform(0.5, 2.5))
         if victim == "broker":
             world.broker.kill()
-            time.sleep(world.random.uniform(0, 1))
+            time.sleep(rng.uniform(0, 1))
             world.broker.start()
             continue
         number = 0 if victim == "driver" else 1
         wait_until(partial(world.kill_task, number), f"the {victim} runs", PATIENCE)
-    world.writer.end()
+    writer.end()
     events = size(world.topics.read("events"))
     expect("events", events, 20000)
     wait_until(lambda: size(world.topics.read("events-copy")) >= events, "all events are copied", PATIENCE)
@@ -133,7 +133,7 @@ def each_event_is_there_once_whatever_is_killed(world: World) -> None:
     expect_copied(world, "events")
 
 
-def batches_that_come_again_are_written_once(world: World) -> None:
+def test_batches_that_come_again_are_written_once(world: World) -> None:
     """Also from a driver that another one has replaced."""
     world.topics.do("create", "writers", 3)
     world.run(BIN / "two_writers", world.servers, "writers")
@@ -142,7 +142,7 @@ def batches_that_come_again_are_written_once(world: World) -> None:
     expect("the topic", values, ["1", "2", "3", "4", "5", "6"])
 
 
-def what_was_aborted_is_left_out(world: World) -> None:
+def test_what_was_aborted_is_left_out(world: World) -> None:
     """A bounded stream ends behind what is there, whose last records were aborted."""
     world.create("aborted", 2)
     world.topics.do("write", "aborted", 0, 500, 50000)
@@ -151,7 +151,7 @@ def what_was_aborted_is_left_out(world: World) -> None:
     expect("records", size(world.topics.read("aborted-copy")), 500)
 
 
-def batches_behind_a_savepoint_are_written_again(world: World) -> None:
+def test_batches_behind_a_savepoint_are_written_again(world: World) -> None:
     """Though the topic had got batches with their numbers."""
     world.create("kept", 1)
     saved = ""
@@ -174,7 +174,7 @@ def hindrance(world: World, name: str) -> tuple[str, str]:
     return told["kind"], told["why"]
 
 
-def brokers_that_do_not_answer_are_named(world: World) -> None:
+def test_brokers_that_do_not_answer_are_named(world: World) -> None:
     """Those that a stream writes to, and those that it reads from."""
     world.create("stuck", 1)
     world.topics.do("write", "stuck", 0, 100, 50000)
@@ -183,7 +183,7 @@ def brokers_that_do_not_answer_are_named(world: World) -> None:
         world.run(*world.copy("stuck", "--to", f"{silent}:9092"))
         wait_until(lambda: hindrance(world, "stuck")[0] == "output", "the output is named", PATIENCE)
         told = hindrance(world, "stuck")[1]
-        expect(told, f"the brokers at {silent}:9092 do not answer" in told, True)
+        assert f"the brokers at {silent}:9092 do not answer" in told
         world.tusk("stream", "cancel", "stuck")
     world.create("reads", 1)
     world.topics.do("write", "reads", 0, 100, 50000)
@@ -193,7 +193,7 @@ def brokers_that_do_not_answer_are_named(world: World) -> None:
     world.broker.kill()
     wait_until(lambda: hindrance(world, "reads")[0] == "source", "the source is named", PATIENCE)
     told = hindrance(world, "reads")[1]
-    expect(told, f"reads-0 at {world.servers}" in told, True)
+    assert f"reads-0 at {world.servers}" in told
     world.broker.start()
     wait_until(lambda: hindrance(world, "reads")[0] in ("nothing", "no_input"), "the source reads again", PATIENCE)
     world.tusk("stream", "stop", "reads")
@@ -216,7 +216,7 @@ def refusal(world: World, name: str, *words: str) -> str:
     return ended.stderr
 
 
-def partitions_that_are_added_are_read_from_their_first_record(world: World) -> None:
+def test_partitions_that_are_added_are_read_from_their_first_record(world: World) -> None:
     """Also by a stream that began behind what there was."""
     world.create("grows", 1)
     world.topics.do("write", "grows", 0, 100, 50000)
@@ -241,7 +241,7 @@ def partitions_that_are_added_are_read_from_their_first_record(world: World) -> 
             stream.send_signal(signal.SIGINT)
 
 
-def records_that_are_gone_are_told(world: World) -> None:
+def test_records_that_are_gone_are_told(world: World) -> None:
     """By retention, or because the topic is another one."""
     world.create("short", 1)
     world.topics.do("write", "short", 0, 100, 50000)
@@ -249,22 +249,22 @@ def records_that_are_gone_are_told(world: World) -> None:
     world.topics.do("write", "short", 100, 100, 50000)
     world.topics.do("forget", "short", 0, 150)
     told = refusal(world, "short")
-    expect(told, "has no records before offset 150 any more" in told, True)
+    assert "has no records before offset 150 any more" in told
     run_until_copied(world, "short", 150, "--accept-loss")
     world.topics.do("delete", "short")
     world.topics.do("create", "short", 1)
     world.topics.do("write", "short", 0, 10, 50000)
     told = refusal(world, "short")
-    expect(told, "the topic was made anew" in told, True)
+    assert "the topic was made anew" in told
     told = refusal(world, "unknown")
-    expect(told, f"there is no topic unknown at {world.servers}" in told, True)
+    assert f"there is no topic unknown at {world.servers}" in told
     world.topics.do("create", "unknown", 1)
     world.topics.do("write", "unknown", 0, 10, 50000)
     told = refusal(world, "unknown")
-    expect(told, f"cannot be written to the topic unknown-copy at {world.servers}: there is no such topic" in told, True)
+    assert f"cannot be written to the topic unknown-copy at {world.servers}: there is no such topic" in told
 
 
-def a_topic_that_was_created_again_and_has_grown_is_noticed(world: World) -> None:
+def test_a_topic_that_was_created_again_and_has_grown_is_noticed(world: World) -> None:
     """The stream's offset exists in the new topic too."""
     world.create("again", 1)
     world.topics.do("write", "again", 0, 20, 50000)
@@ -273,12 +273,12 @@ def a_topic_that_was_created_again_and_has_grown_is_noticed(world: World) -> Non
     world.topics.do("create", "again", 1)
     world.topics.do("write", "again", 1000, 100, 50000)
     told = refusal(world, "again")
-    expect(told, "the topic was deleted and created again" in told, True)
+    assert "the topic was deleted and created again" in told
     run_until_copied(world, "again", 120, "--accept-loss")
     expect("the copy", [int(value) for _, value in world.topics.read("again-copy")[0]], [*range(20), *range(1000, 1100)])
 
 
-def records_that_are_too_large_stop_the_stream_or_are_set_aside(world: World) -> None:
+def test_records_that_are_too_large_stop_the_stream_or_are_set_aside(world: World) -> None:
     """The broker refuses the first large record, and the client the second."""
     world.topics.do("limited", "large", 5000000)
     world.topics.do("limited", "large-copy", 2000)
@@ -287,14 +287,14 @@ def records_that_are_too_large_stop_the_stream_or_are_set_aside(world: World) ->
     lines.write_text("\n".join(["one", "b" * 5000, "three", "c" * 1010000, "five"]) + "\n")
     world.topics.do("send", "large", lines)
     told = refusal(world, "large")
-    expect(told, "--skip-bad-records 1 or more" in told and "max.message.bytes" in told, True)
+    assert "--skip-bad-records 1 or more" in told and "max.message.bytes" in told
     run_until_copied(world, "large", 3, "--skip-bad-records", "2")
     expect("the copy", [value for _, value in world.topics.read("large-copy")[0]], ["one", "three", "five"])
     dead_letters = world.tusk("dfs", "-cat", "/user/*/streams/large/bad-records/*").splitlines()
     expect("the dead letters", sorted(len(json.loads(line)["record"]) for line in dead_letters), [5000, 1010000])
 
 
-def a_record_on_which_the_program_fails_is_set_aside(world: World) -> None:
+def test_a_record_on_which_the_program_fails_is_set_aside(world: World) -> None:
     """After each failure the partitions are fetched again, so the first batches are empty."""
     world.create("poison", 3)
     world.topics.do("write", "poison", 0, 300, 50000)
@@ -305,7 +305,7 @@ def a_record_on_which_the_program_fails_is_set_aside(world: World) -> None:
     expect("the dead letters", ["the value is bad" in line for line in dead_letters], [True])
 
 
-def a_wrong_password_is_named_and_transactional_ids_take_a_prefix(world: World) -> None:
+def test_a_wrong_password_is_named_and_transactional_ids_take_a_prefix(world: World) -> None:
     """Sources and sinks both say why they cannot log in."""
     world.create("login", 1)
     world.topics.do("write", "login", 0, 10, 50000)
@@ -313,12 +313,12 @@ def a_wrong_password_is_named_and_transactional_ids_take_a_prefix(world: World) 
     source = world.cluster.run(BIN / "copy_topic", secured, "login", "login-copy", "--name", "login", "--local", "--password", "wrong",
                                timeout=PATIENCE)
     for told in (source.stderr, refusal(world, "login", "--to", secured, "--password", "wrong")):
-        expect(told, "authentication with Kafka has failed" in told and "Invalid username or password" in told, True)
+        assert "authentication with Kafka has failed" in told and "Invalid username or password" in told
     run_until_copied(world, "login", 10, "--to", secured, "--password", "right", "--prefix", "team-a.")
     expect("the ids with the prefix", len(world.topics.do("transactions", "team-a.tusk-login-").split()), 2)
 
 
-def log_alerts_finds_in_a_topic_what_it_finds_in_files(world: World) -> None:
+def test_log_alerts_finds_in_a_topic_what_it_finds_in_files(world: World) -> None:
     """One of the topic's partitions is empty."""
     events = world.work / "log-events"
     events.write_text(world.run(BIN / "log_events", "5000"))
@@ -335,82 +335,13 @@ def log_alerts_finds_in_a_topic_what_it_finds_in_files(world: World) -> None:
     expect("alerts", len(outputs[0][0]) > 0, True)
 
 
-def a_program_in_python_copies_and_counts(world: World) -> None:
+def test_a_program_in_python_copies_and_counts(world: World, bare_python: pathlib.Path) -> None:
     """The stream stops in between, and goes on from its offsets and counts."""
     world.create("python", 3)
-    python = [ROOT / "build/python-streams/bin/python", "-m", "tusk.run", "--detached", "--parallelism", "2", ROOT / "tests/system/streams/python/copy_topic.py"]
+    python = [bare_python, "-m", "tusk.run", "--detached", "--parallelism", "2", ROOT / "tests/system/streams/python/copy_topic.py"]
     for first in (0, 1000):
         world.topics.do("write", "python", first, 1000, 100000000)
         world.cluster.expect(*python, world.servers, "python", env={"PYTHONPATH": str(ROOT / "python")})
         wait_until(lambda end=first + 1000: size(world.topics.read("python-copy-counts")) >= end, "the counts")  # type: ignore[misc]
         world.tusk("stream", "stop", "copy_topic")
     expect_copied(world, "python")
-
-
-def measure(world: World) -> None:
-    """Print how long a record takes from one topic to the other, and how many go through in a second."""
-    world.create("timed", 4)
-    with subprocess.Popen(world.copy("timed", "--local"), env=world.cluster.environment()) as stream:
-        for rate in (10, 100, 500):
-            print(world.topics.do("time", "timed", "timed-copy", 10 * rate, rate), end="", flush=True)
-        stream.send_signal(signal.SIGINT)
-    world.create("many", 4)
-    world.topics.do("write", "many", 0, MANY, 100000000)
-    begin = time.monotonic()
-    world.run(*world.copy("many", "--bounded", "--local"))
-    print(f"{MANY / (time.monotonic() - begin):.0f} records a second, copied and counted")
-
-
-CASES = [
-    batches_that_come_again_are_written_once,
-    what_was_aborted_is_left_out,
-    partitions_that_are_added_are_read_from_their_first_record,
-    records_that_are_gone_are_told,
-    a_topic_that_was_created_again_and_has_grown_is_noticed,
-    records_that_are_too_large_stop_the_stream_or_are_set_aside,
-    a_record_on_which_the_program_fails_is_set_aside,
-    a_wrong_password_is_named_and_transactional_ids_take_a_prefix,
-    batches_behind_a_savepoint_are_written_again,
-    brokers_that_do_not_answer_are_named,
-    log_alerts_finds_in_a_topic_what_it_finds_in_files,
-    a_program_in_python_copies_and_counts,
-    each_event_is_there_once_whatever_is_killed,
-]
-
-
-def main() -> int:
-    """Run them one after the other."""
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--classpath", required=True)
-    parser.add_argument("--subnet", required=True)
-    parser.add_argument("--seed", type=int, default=random.randrange(1 << 32))
-    parser.add_argument("--filter", default="")
-    parser.add_argument("--measure", action="store_true")
-    options = parser.parse_args()
-    print(f"--seed {options.seed}", flush=True)
-    passed = failed = 0
-    with LocalCluster(*set_flags(SETTINGS), nodes=1, subnet=options.subnet) as cluster, closing(World(cluster, options)) as world:
-        if options.measure:
-            measure(world)
-            return 0
-        for case in CASES:
-            name = case.__name__.replace("_", " ")
-            if options.filter not in name:
-                continue
-            begin = time.monotonic()
-            try:
-                case(world)
-            except (AssertionError, RuntimeError, OSError, subprocess.SubprocessError) as error:
-                failed += 1
-                print(f"FAILED {name}: {error}", flush=True)
-            else:
-                passed += 1
-                print(f"ok     {name} ({time.monotonic() - begin:.1f} s)", flush=True)
-        if failed:
-            cluster.print_logs()
-    print(f"{passed} passed, {failed} failed")
-    return 1 if failed or not passed else 0
-
-
-if __name__ == "__main__":
-    sys.exit(main())

@@ -1,14 +1,17 @@
 """Subscriptions to the events that Debezium wrote. The expected rows are those of real servers that run the same statements."""
 
-import argparse
 import getpass
 import json
+import socket
+from collections.abc import Iterator
 from pathlib import Path
 
+import pytest
+from free_subnet import free_subnet
+from kafka_servers import Broker, Topics
 from local_cluster import LocalCluster
 from mariadb_server import MariadbServer
 from postgres_server import PASSWORD, PostgresServer
-from servers import Broker, Topics
 from waiting import wait_until
 
 RECORDED = Path(__file__).parents[2] / "ingest/databases/debezium"
@@ -57,7 +60,34 @@ class World:
         wait_until(lambda: text in self.cluster.psql(USER, query).stdout, f"{query} to show {text}")
 
 
-def test_repeated_events_give_the_tables_of_postgres(world: World, source: PostgresServer) -> None:
+@pytest.fixture(scope="module")
+def cluster() -> Iterator[LocalCluster]:
+    """It may connect only to the address that the broker and both databases have."""
+    subnet = free_subnet()
+    with LocalCluster("--set", f"sql.allowed_databases={subnet}.200", nodes=1, subnet=subnet) as started:
+        yield started
+
+
+@pytest.fixture
+def world(cluster: LocalCluster, topics: Topics, broker: Broker) -> World:
+    return World(cluster, topics, broker.address)
+
+
+@pytest.fixture
+def postgres(broker: Broker) -> Iterator[PostgresServer]:
+    with PostgresServer(broker.host) as server:
+        server.query((RECORDED / "postgres.sql").read_text() + "GRANT pg_read_all_data TO writer")
+        yield server
+
+
+@pytest.fixture
+def mariadb(broker: Broker) -> Iterator[MariadbServer]:
+    with MariadbServer(broker.host) as server:
+        server.query("SET time_zone = '+00:00';\n" + (RECORDED / "mariadb.sql").read_text())
+        yield server
+
+
+def test_repeated_events_give_the_tables_of_postgres(world: World, postgres: PostgresServer) -> None:
     recorded = recorded_topics("postgres")
     world.subscribe("typed", list(recorded))
     world.subscribe("bare", [f"bare.{topic}" for topic in recorded], f", columns = '{DECLARED}'")
@@ -71,16 +101,16 @@ def test_repeated_events_give_the_tables_of_postgres(world: World, source: Postg
     for topic, records in recorded.items():
         world.send(topic, records[2:] + records if topic.endswith("items") else records)
     for name in ("typed", "bare"):
-        world.await_equal(name, source.url, 3)
+        world.await_equal(name, postgres.url, 3)
         query = "SELECT id, price, md5(note) FROM {}.items ORDER BY id"
-        assert world.cluster.sql(USER, query.format(name)).split() == source.query(query.format("public"))
+        assert world.cluster.sql(USER, query.format(name)).split() == postgres.query(query.format("public"))
 
 
-def test_events_of_mariadb_in_several_partitions(world: World, source: MariadbServer) -> None:
+def test_events_of_mariadb_in_several_partitions(world: World, mariadb: MariadbServer) -> None:
     [(topic, records)] = recorded_topics("mariadb").items()
     world.subscribe("maria", [topic], partitions=3)
     world.send(topic, records + records[1:])
-    world.await_equal("maria", source.url, 1)
+    world.await_equal("maria", mariadb.url, 1)
 
 
 def test_what_cannot_be_read_is_named(world: World) -> None:
@@ -92,35 +122,7 @@ def test_what_cannot_be_read_is_named(world: World) -> None:
     world.await_text("SELECT price FROM bad.items", "1.50")
     world.send("bad", [without_schema(records[1])])
     world.await_text("SELECT error FROM pg_stat_subscription_tables", "the option columns")
-    for connection, message in ((world.address, "no topic nothing"), (world.address.replace(".200", ".202"), "allow")):
-        statement = f"CREATE SUBSCRIPTION wrong CONNECTION 'kafka://{connection}' PUBLICATION nothing WITH (source = 'debezium')"
-        assert message in (error := world.cluster.psql(USER, statement).stderr), error
-
-
-def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--classpath", required=True)
-    parser.add_argument("--subnet", required=True)
-    options = parser.parse_args()
-    host = f"{options.subnet}.200"
-    with (LocalCluster("--set", f"sql.allowed_databases={host}", nodes=1, subnet=options.subnet) as cluster,
-          PostgresServer(host) as postgres, MariadbServer(host) as mariadb):
-        postgres.query((RECORDED / "postgres.sql").read_text() + "GRANT pg_read_all_data TO writer")
-        mariadb.query("SET time_zone = '+00:00';\n" + (RECORDED / "mariadb.sql").read_text())
-        broker = Broker(options.classpath, cluster.scratch, host)
-        try:
-            broker.start()
-            world = World(cluster, Topics(options.classpath, cluster.scratch, broker.address), broker.address)
-            try:
-                test_repeated_events_give_the_tables_of_postgres(world, postgres)
-                test_events_of_mariadb_in_several_partitions(world, mariadb)
-                test_what_cannot_be_read_is_named(world)
-            finally:
-                world.topics.close()
-        finally:
-            broker.kill()
-    print("passed")
-
-
-if __name__ == "__main__":
-    main()
+    with socket.create_server((f"{world.cluster.subnet}.202", 9092)) as forbidden:
+        for connection, message in ((world.address, "no topic nothing"), (f"{forbidden.getsockname()[0]}:9092", "allow")):
+            statement = f"CREATE SUBSCRIPTION wrong CONNECTION 'kafka://{connection}' PUBLICATION nothing WITH (source = 'debezium')"
+            assert message in world.cluster.psql(USER, statement).stderr

@@ -1,13 +1,13 @@
 """Continuous views over Kafka topics of JSON, CSV and Avro, while the gateway is killed."""
 
-import argparse
 import json
-from pathlib import Path
 
+import pytest
+from kafka_servers import Broker, Topics
 from local_cluster import LocalCluster
-from servers import Broker, Topics
 from waiting import wait_until
 
+pytestmark = pytest.mark.cluster(nodes=1)
 AVRO_SCHEMA = {"type": "record", "name": "sale", "fields": [{"name": "shop", "type": "int"}, {"name": "amount", "type": "int"}]}
 # Avro writes a number from 0 to 63 as one byte with twice its value. Those that are used here are printable.
 ENCODERS = {"json": lambda shop, amount: json.dumps({"shop": shop, "amount": amount}),
@@ -25,13 +25,13 @@ def expect_rows(cluster: LocalCluster, query: str, rows: str) -> None:
     wait_until(lambda: cluster.psql("root", query).stdout.split() == rows.split(), f"{query} to return {rows}")
 
 
-def test_each_record_counts_once(cluster: LocalCluster, topics: Topics, address: str) -> None:
+def test_each_record_counts_once(cluster: LocalCluster, topics: Topics, broker: Broker) -> None:
     cluster.sql("root", "CREATE TABLE shops (shop int, region text)", "INSERT INTO shops VALUES (20, 'north')")
     for name in ENCODERS:
         topics.do("create", name, 2)
         schema = f", avro_schema = '{json.dumps(AVRO_SCHEMA)}'" if name == "avro" else ""
         cluster.sql("root", f"CREATE TABLE {name}_sales (shop int, amount int) "
-                            f"WITH (format = '{name}', location = 'kafka://{address}/{name}'{schema})",
+                            f"WITH (format = '{name}', location = 'kafka://{broker.address}/{name}'{schema})",
                     f"CREATE MATERIALIZED VIEW {name}_totals WITH (refresh = 'continuous') AS "
                     f"SELECT shop, count(*), sum(amount) FROM {name}_sales GROUP BY shop")
     cluster.sql("root", "CREATE MATERIALIZED VIEW regions WITH (refresh = 'continuous') AS "
@@ -49,28 +49,33 @@ def test_each_record_counts_once(cluster: LocalCluster, topics: Topics, address:
     expect_rows(cluster, "SELECT * FROM regions ORDER BY region", "north|200 south|200")
 
 
-def test_waiting_covers_all_partitions(cluster: LocalCluster, topics: Topics, address: str) -> None:
+def test_waiting_covers_all_partitions(cluster: LocalCluster, topics: Topics, broker: Broker) -> None:
     topics.do("create", "wide", 20)
-    cluster.sql("root", f"CREATE TABLE wide (n int) WITH (format = csv, location = 'kafka://{address}/wide')",
+    cluster.sql("root", f"CREATE TABLE wide (n int) WITH (format = csv, location = 'kafka://{broker.address}/wide')",
                 "CREATE MATERIALIZED VIEW kinds WITH (refresh = 'continuous') AS SELECT count(*) AS n, count(DISTINCT n) FROM wide")
     for count, expected in ((1000, "1000|1000"), (3000, "4000|3000")):
         send(cluster, topics, "wide", [str(n) for n in range(count)])
         assert cluster.sql("root", "WAIT FOR VIEW kinds", "SELECT * FROM kinds").split()[-1] == expected
-    cluster.sql("root", f"CREATE TABLE late (n int) WITH (format = csv, location = 'kafka://{address}/wide', starting_offsets = 'latest')",
+    cluster.sql("root", f"CREATE TABLE late (n int) WITH (format = csv, location = 'kafka://{broker.address}/wide', starting_offsets = 'latest')",
                 "CREATE MATERIALIZED VIEW later WITH (refresh = 'continuous') AS SELECT sum(n) FROM late")
     send(cluster, topics, "wide", ["3", "4"])
     assert cluster.sql("root", "WAIT FOR VIEW later", "SELECT * FROM later").split()[-1] == "7"
 
 
-def test_a_bad_record_stops_the_view(cluster: LocalCluster, topics: Topics) -> None:
-    assert "only a continuous view" in cluster.psql("root", "SELECT * FROM csv_sales").stderr
-    send(cluster, topics, "csv", ["20,many"])
-    expect_rows(cluster, "SELECT state, error LIKE '%offset % of csv-%' FROM pg_continuous_views WHERE matviewname = 'csv_totals'",
-                "failing|t")
-    expect_rows(cluster, "SELECT * FROM csv_totals ORDER BY shop", "20|200|6000 21|200|8000")
+def test_a_bad_record_stops_the_view(cluster: LocalCluster, topics: Topics, broker: Broker) -> None:
+    topics.do("create", "stops", 2)
+    cluster.sql("root", f"CREATE TABLE stops (shop int, amount int) WITH (format = 'csv', location = 'kafka://{broker.address}/stops')",
+                "CREATE MATERIALIZED VIEW stopped WITH (refresh = 'continuous') AS SELECT shop, count(*), sum(amount) FROM stops GROUP BY shop")
+    send(cluster, topics, "stops", ["20,30", "21,40"] * 200)
+    totals = "SELECT * FROM stopped ORDER BY shop", "20|200|6000 21|200|8000"
+    expect_rows(cluster, *totals)
+    assert "only a continuous view" in cluster.psql("root", "SELECT * FROM stops").stderr
+    send(cluster, topics, "stops", ["20,many"])
+    expect_rows(cluster, "SELECT state, error LIKE '%offset % of stops-%' FROM pg_continuous_views WHERE matviewname = 'stopped'", "failing|t")
+    expect_rows(cluster, *totals)
 
 
-def test_a_bad_record_does_not_change_its_neighbors(cluster: LocalCluster, topics: Topics, address: str) -> None:
+def test_a_bad_record_does_not_change_its_neighbors(cluster: LocalCluster, topics: Topics, broker: Broker) -> None:
     schema = {"type": "record", "name": "r", "fields": [{"name": "name", "type": "string"}, {"name": "amount", "type": "int"}]}
     cases = {"csv": (", delimiter = ';'", ['"open;1', "Müller;1.500", 'close";2', "comma;2,5", "b;3"], 'Müller|1.500 b|3.000 close"|2.000'),
              "json": ("", ['[{"name": "x"}]', '{"name":', '{"name": "a", "amount": 1}', '{"name": "y"} {"name": "z"}'], "a|1.000"),
@@ -79,33 +84,6 @@ def test_a_bad_record_does_not_change_its_neighbors(cluster: LocalCluster, topic
         topics.do("create", f"bad-{name}", 1)
         send(cluster, topics, f"bad-{name}", values)
         cluster.sql("root", f"CREATE TABLE bad_{name} (name text, amount numeric(9, 3)) "
-                            f"WITH (format = '{name}', location = 'kafka://{address}/bad-{name}', ignore_errors = true{options})",
+                            f"WITH (format = '{name}', location = 'kafka://{broker.address}/bad-{name}', ignore_errors = true{options})",
                     f"CREATE MATERIALIZED VIEW good_{name} WITH (refresh = 'continuous') AS SELECT * FROM bad_{name}")
         expect_rows(cluster, f'SELECT * FROM good_{name} ORDER BY name COLLATE "C"', rows)
-
-
-def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--classpath", required=True)
-    parser.add_argument("--subnet", required=True)
-    options = parser.parse_args()
-    with LocalCluster(nodes=1, subnet=options.subnet) as cluster:
-        work = Path(cluster.scratch)
-        broker = Broker(options.classpath, work, f"{options.subnet}.200")
-        try:
-            broker.start()
-            topics = Topics(options.classpath, work, broker.address)
-            try:
-                test_each_record_counts_once(cluster, topics, broker.address)
-                test_waiting_covers_all_partitions(cluster, topics, broker.address)
-                test_a_bad_record_stops_the_view(cluster, topics)
-                test_a_bad_record_does_not_change_its_neighbors(cluster, topics, broker.address)
-            finally:
-                topics.close()
-        finally:
-            broker.kill()
-    print("passed")
-
-
-if __name__ == "__main__":
-    main()

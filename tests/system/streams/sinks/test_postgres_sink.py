@@ -1,14 +1,25 @@
 """Tests of PostgresTable, with the program of tests/faults/streams/postgres_rows.cc."""
 import json
+import os
 import random
+from collections.abc import Iterator
 
+import pytest
 from local_cluster import LocalCluster
 from postgres_server import PASSWORD, PostgresServer
 from waiting import wait_until
 
+pytestmark = [pytest.mark.ci, pytest.mark.cluster(nodes=1)]
+KILLS = int(os.environ.get("TUSK_TEST_KILLS", "3"))
 PROGRAM = "stream_postgres_rows"
 COLUMNS = '(id bigint, "No""te" text, half float8, is_even boolean, at timestamptz, other int DEFAULT 7)'
 NOTES = [None, "", "'); DROP TABLE numbers; --", 'a,"b"\r\n\\.\n\\N $1', " \u00e9\u4e0a "]
+
+
+@pytest.fixture(scope="module")
+def server(cluster: LocalCluster) -> Iterator[PostgresServer]:
+    with PostgresServer(f"{cluster.subnet}.201") as started:
+        yield started
 
 
 def create_tables(server: PostgresServer, name: str) -> list[str]:
@@ -32,7 +43,7 @@ def check_tables(server: PostgresServer, name: str, count: int) -> None:
     assert server.query(f'SELECT key, latest FROM "{name} Keys" ORDER BY key') == [f"{key}|{n}" for key, n in sorted(latest.items()) if n % 7 != 0]
 
 
-def a_table_that_does_not_fit_is_refused_before_the_stream_starts(cluster: LocalCluster, server: PostgresServer) -> None:
+def test_a_table_that_does_not_fit_is_refused_before_the_stream_starts(cluster: LocalCluster, server: PostgresServer) -> None:
     create_tables(server, "misfit")
     server.query(f"CREATE TABLE closed {COLUMNS}")
     keys = ("--upsert", '"misfit Keys"')
@@ -45,7 +56,7 @@ def a_table_that_does_not_fit_is_refused_before_the_stream_starts(cluster: Local
     assert count_rows(server, "misfit") == 0
 
 
-def a_refused_row_stops_the_stream_or_is_set_aside(cluster: LocalCluster, server: PostgresServer) -> None:
+def test_a_refused_row_stops_the_stream_or_is_set_aside(cluster: LocalCluster, server: PostgresServer) -> None:
     command = [PROGRAM, server.connection, "600", "--local", "--nul-at", "599", *create_tables(server, "picky")]
     server.query("ALTER TABLE picky ADD CHECK (id <> 123), ADD UNIQUE (half) DEFERRABLE INITIALLY DEFERRED; INSERT INTO picky (half) VALUES (200)")
     told = cluster.expect(*command, "--skip-bad-records", "1", code=1).stderr
@@ -57,7 +68,7 @@ def a_refused_row_stops_the_stream_or_is_set_aside(cluster: LocalCluster, server
     assert len(refused) == 3 and "picky_id_check" in reasons[123] and "picky_half_key" in reasons[400] and "NUL" in reasons[599], refused
 
 
-def waiting_rows_keep_their_columns_when_the_program_changes(cluster: LocalCluster, server: PostgresServer) -> None:
+def test_waiting_rows_keep_their_columns_when_the_program_changes(cluster: LocalCluster, server: PostgresServer) -> None:
     create_tables(server, "changed")
     server.query('ALTER TABLE "changed Keys" ADD CONSTRAINT small CHECK (latest < 1)')
     command = [PROGRAM, server.connection, "2", "--local", "--name", "changed", "--upsert", '"changed Keys"']
@@ -67,7 +78,7 @@ def waiting_rows_keep_their_columns_when_the_program_changes(cluster: LocalClust
     assert server.query('SELECT * FROM "changed Keys"') == ["1|1|"]
 
 
-def a_server_that_has_lost_rows_stops_the_stream(cluster: LocalCluster, server: PostgresServer) -> None:
+def test_a_server_that_has_lost_rows_stops_the_stream(cluster: LocalCluster, server: PostgresServer) -> None:
     log = cluster.scratch / "lossy.log"
     stream = cluster.spawn(PROGRAM, server.connection, "100000", "--local", "--rate", "100", *create_tables(server, "lossy"), log=log)
     try:
@@ -78,17 +89,17 @@ def a_server_that_has_lost_rows_stops_the_stream(cluster: LocalCluster, server: 
         stream.kill()
 
 
-def rows_arrive_once_through_kills(cluster: LocalCluster, server: PostgresServer, chance: random.Random, kills: int) -> None:
+def test_rows_arrive_once_through_kills(cluster: LocalCluster, server: PostgresServer, rng: random.Random) -> None:
     rate = 500
-    count = 3 * rate * (kills + 1)
+    count = 3 * rate * (KILLS + 1)
     command = [PROGRAM, server.connection, str(count), *create_tables(server, "numbers")]
     log = cluster.scratch / "numbers.log"
     faults = ["stream", "server", "connection"]
-    chance.shuffle(faults)
+    rng.shuffle(faults)
     stream = cluster.spawn(*command, "--local", "--rate", str(rate), log=log)
     try:
-        for fault in (faults + chance.choices([*faults, "stream"], k=kills))[:kills]:
-            await_rows(server, "numbers", min(count, count_rows(server, "numbers") + chance.randrange(1, rate // 5)))
+        for fault in (faults + rng.choices([*faults, "stream"], k=KILLS))[:KILLS]:
+            await_rows(server, "numbers", min(count, count_rows(server, "numbers") + rng.randrange(1, rate // 5)))
             if fault == "stream":
                 stream.kill()
                 stream.wait()
@@ -107,7 +118,3 @@ def rows_arrive_once_through_kills(cluster: LocalCluster, server: PostgresServer
     check_tables(server, "numbers", count)
     assert "may have lost rows" not in log.read_text(), log.read_text()
     assert PASSWORD not in cluster.tusk("stream", "status", "numbers", "--json") + cluster.tusk("dfs", "-cat", "streams/numbers/log/*")
-
-
-TESTS = [a_table_that_does_not_fit_is_refused_before_the_stream_starts, a_refused_row_stops_the_stream_or_is_set_aside,
-         waiting_rows_keep_their_columns_when_the_program_changes, a_server_that_has_lost_rows_stops_the_stream]

@@ -4,7 +4,6 @@ import time
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 
-import selection
 from bigtable import Server, Table, put, status_of
 from google.api_core import exceptions
 from local_cluster import LocalCluster, set_flags
@@ -79,7 +78,3 @@ class FullDisk(unittest.TestCase):
         self.cluster.tusk("dfsadmin", "-setSpaceQuota", "1", "/tablets/tables")
         self.check("nothing was written, .* cannot write the table's files: .*quota",
                    lambda: self.cluster.tusk("dfsadmin", "-clrSpaceQuota", "/tablets/tables"))
-
-
-if __name__ == "__main__":
-    selection.main()

@@ -1,12 +1,15 @@
 """Tests ingested upserts, the windowing functions, and a stream from a change feed into two tables while its node is killed."""
 
-import argparse
 import json
+import os
 import random
-from pathlib import Path
 
+import pytest
 from local_cluster import LocalCluster
 from waiting import wait_until
+
+pytestmark = [pytest.mark.ci, pytest.mark.cluster("--ingest", nodes=1)]
+KILLS = int(os.environ.get("TUSK_TEST_KILLS", "2"))
 
 
 def query(cluster: LocalCluster, *statements: str) -> list[str]:
@@ -42,7 +45,7 @@ def test_windows_are_those_of_flink(cluster: LocalCluster) -> None:
     assert query(cluster, "SELECT * FROM sessions") == expected
 
 
-def test_changes_reach_tables_exactly_once(cluster: LocalCluster, chance: random.Random, kills: int) -> None:
+def test_changes_reach_tables_exactly_once(cluster: LocalCluster, rng: random.Random) -> None:
     query(cluster, "CREATE TABLE accounts (id bigint, owner text) WITH (delta.enableChangeDataFeed = true)",
           "CREATE TABLE accounts_copy (id bigint NOT NULL, owner text)",
           "CREATE TABLE history (id bigint, owner text, _change_type text)", "INSERT INTO accounts VALUES (0, E'a\"\\nb')")
@@ -55,40 +58,22 @@ def test_changes_reach_tables_exactly_once(cluster: LocalCluster, chance: random
                 and query(cluster, rows.format("accounts")) == query(cluster, rows.format("accounts_copy")))
 
     wait_until(is_current, "the first row in both tables")
-    for step in range(10 * (kills + 1)):
-        key = chance.randrange(5)
+    for step in range(10 * (KILLS + 1)):
+        key = rng.randrange(5)
         if key not in ids:
             query(cluster, f"INSERT INTO accounts VALUES ({key}, NULL)")
             ids.add(key)
             changes += 1
-        elif chance.random() < 0.3:
+        elif rng.random() < 0.3:
             query(cluster, f"DELETE FROM accounts WHERE id = {key}")
             ids.remove(key)
             changes += 1
         else:
             query(cluster, f"UPDATE accounts SET owner = 'owner {step}' WHERE id = {key}")
             changes += 2
-        if step % 10 == 9 and step < 10 * kills:
-            if chance.random() < 0.5:
+        if step % 10 == 9 and step < 10 * KILLS:
+            if rng.random() < 0.5:
                 wait_until(is_current, "the changes before the kill")
             cluster.kill("node1/tasktracker")
             cluster.restart("node1/tasktracker")
     wait_until(is_current, "each change once in the history, and the same rows in the copy")
-
-
-def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--bin", type=Path, default=Path("build/release/bin"))
-    parser.add_argument("--seed", type=int, default=random.randrange(1 << 32))
-    parser.add_argument("--kills", type=int, default=2)
-    options = parser.parse_args()
-    print("seed", options.seed, flush=True)
-    with LocalCluster("--ingest", nodes=1, subnet="127.0.187", binaries=options.bin.resolve()) as cluster:
-        test_windows_are_those_of_flink(cluster)
-        test_ingested_changes_apply_in_order(cluster)
-        test_changes_reach_tables_exactly_once(cluster, random.Random(options.seed), options.kills)
-    print("passed")
-
-
-if __name__ == "__main__":
-    main()

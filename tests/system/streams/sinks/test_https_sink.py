@@ -7,9 +7,11 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from typing import Self
 
+import pytest
 from local_cluster import LocalCluster
 from waiting import wait_until
 
+pytestmark = [pytest.mark.ci, pytest.mark.cluster(nodes=1)]
 TOKEN = "t0ken=/+"
 
 
@@ -67,7 +69,7 @@ class Receiver:
         self.server.server_close()
 
 
-def records_arrive_over_https_with_their_headers(cluster: LocalCluster) -> None:
+def test_records_arrive_over_https_with_their_headers(cluster: LocalCluster) -> None:
     host = f"{cluster.subnet}.202"
     certificate = make_certificate(cluster.scratch, host)
     with Receiver(host, certificate) as receiver:
@@ -85,7 +87,7 @@ def await_explanation(cluster: LocalCluster, stream: str, word: str) -> None:
     wait_until(lambda: word in cluster.run("tusk", "stream", "why-stuck", stream).stdout, f"why-stuck says {word}")
 
 
-def nothing_is_sent_to_a_server_with_an_untrusted_certificate(cluster: LocalCluster) -> None:
+def test_nothing_is_sent_to_a_server_with_an_untrusted_certificate(cluster: LocalCluster) -> None:
     host = f"{cluster.subnet}.202"
     of_other_host = make_certificate(cluster.scratch, f"{cluster.subnet}.203")
     for name, certificate, trust in [("unknown", make_certificate(cluster.scratch, host), []), ("misnamed", of_other_host, ["--ca-file", str(of_other_host)])]:
@@ -94,6 +96,3 @@ def nothing_is_sent_to_a_server_with_an_untrusted_certificate(cluster: LocalClus
             await_explanation(cluster, name, "certificate")
             cluster.tusk("stream", "cancel", name)
             assert not receiver.requests
-
-
-TESTS = [records_arrive_over_https_with_their_headers, nothing_is_sent_to_a_server_with_an_untrusted_certificate]
