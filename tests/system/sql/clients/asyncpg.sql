@@ -1,4 +1,4 @@
--- What asyncpg 0.32.0 sends: connecting, reading composite types, reset. Recorded from a PostgreSQL 15 with log_statement = all; see recorded.py.
+-- What asyncpg 0.32.0 sends: connecting, reading composite types, reset. Recorded from a PostgreSQL 15 with log_statement = all; see test_recorded_statements.py.
 
 SELECT
                         current_setting('jit') AS cur,

@@ -1,11 +1,10 @@
-"""What the Python clients' scenarios share.
+"""What the Python clients' tests share.
 
-A check is a function whose name is a sentence. One that fails does not stop those after it; the process then ends with 1.
+`run` is for the programs of test_client_programs.py, whose environments have no pytest. A check is a function whose name is a sentence.
+One that fails does not stop those after it; the process then ends with 1.
 """
 from __future__ import annotations
 
-import asyncio
-import inspect
 import os
 import signal
 import sys
@@ -15,6 +14,7 @@ from datetime import UTC, date, datetime, time, timedelta
 from decimal import Decimal
 from uuid import UUID
 
+SCHEMA = "client_checks"
 TABLE = """CREATE TABLE {schema}.things (
   id bigint NOT NULL, name varchar(20) NOT NULL, price numeric(10,2), born date, seen timestamptz, changed timestamp, note text DEFAULT 'none', good boolean,
   raw bytea, tags text[], small smallint, number integer, half real, whole double precision, code uuid, span interval, clock time)"""
@@ -48,9 +48,7 @@ def run(client: str, checks: list[Callable[[], object]]) -> None:
         sentence = check.__name__.replace("_", " ")
         signal.alarm(60)
         try:
-            found = check()
-            if inspect.iscoroutine(found):
-                asyncio.run(asyncio.wait_for(found, 50))
+            check()
             print(f"passed: {client}: {sentence}", flush=True)
         except Exception as error:  # noqa: BLE001 - whatever a driver raises is the result
             failed += 1

@@ -1,4 +1,4 @@
--- What pgjdbc 42.7.7 sends: all methods of DatabaseMetaData, ResultSetMetaData, arrays. Recorded from a PostgreSQL 15 with log_statement = all; see recorded.py.
+-- What pgjdbc 42.7.7 sends: all methods of DatabaseMetaData, ResultSetMetaData, arrays. Recorded from a PostgreSQL 15 with log_statement = all; see test_recorded_statements.py.
 
 select current_catalog
 ;

@@ -1,4 +1,4 @@
--- What psqlODBC 13.02 sends: SQLTables, SQLColumns, SQLPrimaryKeys, SQLStatistics, SQLForeignKeys. Recorded from a PostgreSQL 15 with log_statement = all; see recorded.py.
+-- What psqlODBC 13.02 sends: SQLTables, SQLColumns, SQLPrimaryKeys, SQLStatistics, SQLForeignKeys. Recorded from a PostgreSQL 15 with log_statement = all; see test_recorded_statements.py.
 
 SET DateStyle = 'ISO';SET extra_float_digits = 2;show transaction_isolation
 ;

@@ -1,4 +1,4 @@
--- What psql 15.20 sends: every form of \d, \l, \sv, \sf, completion by tab. Recorded from a PostgreSQL 15 with log_statement = all; see recorded.py.
+-- What psql 15.20 sends: every form of \d, \l, \sv, \sf, completion by tab. Recorded from a PostgreSQL 15 with log_statement = all; see test_recorded_statements.py.
 
 SELECT n.nspname as "Schema",
   c.relname as "Name",

@@ -1,4 +1,4 @@
--- What psycopg 3.3.10 and psycopg2 2.9.13 sends: TypeInfo and its like, register_.... Recorded from a PostgreSQL 15 with log_statement = all; see recorded.py.
+-- What psycopg 3.3.10 and psycopg2 2.9.13 sends: TypeInfo and its like, register_.... Recorded from a PostgreSQL 15 with log_statement = all; see test_recorded_statements.py.
 
 -- parameters: ["hstore"]
 SELECT

@@ -1,4 +1,4 @@
--- What SQLAlchemy 2.1.10 with psycopg2 and psycopg sends: its inspector and MetaData.reflect. Recorded from a PostgreSQL 15 with log_statement = all; see recorded.py.
+-- What SQLAlchemy 2.1.10 with psycopg2 and psycopg sends: its inspector and MetaData.reflect. Recorded from a PostgreSQL 15 with log_statement = all; see test_recorded_statements.py.
 
 -- parameters: ["hstore"]
 SELECT

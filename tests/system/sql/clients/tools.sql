@@ -1,4 +1,4 @@
--- Written after what Npgsql (Power BI), DBeaver, pgAdmin, Metabase, Tableau and DataGrip are known to ask; not their texts, but the same tables, functions and forms. See recorded.py.
+-- Written after what Npgsql (Power BI), DBeaver, pgAdmin, Metabase, Tableau and DataGrip are known to ask; not their texts, but the same tables, functions and forms. See test_recorded_statements.py.
 
 SELECT version();
 SELECT ns.nspname, t.oid, t.typname, t.kind, t.typnotnull, t.element

@@ -102,11 +102,10 @@ def main():
     parser.add_argument("--rounds", type=int, default=1)
     parser.add_argument("--only", action="append", help="the features of a table, such as vectors,feed")
     parser.add_argument("--spark", action="store_true")
-    parser.add_argument("--subnet", default="127.0.91")
     options = parser.parse_args()
     if unknown := set(",".join(options.only or []).split(",")) - {"", *FEATURES, *",".join(COMBINATIONS).split(",")}:
         parser.error(f"unknown features: {' '.join(sorted(unknown))}")
-    with LocalCluster(nodes=1, subnet=options.subnet) as cluster:
+    with LocalCluster(nodes=1) as cluster:
         tusk = Tusk(cluster)
         others = [Spark(cluster.scratch), Deltalake()] if options.spark else [Deltalake()]
         if options.spark:

@@ -3,7 +3,7 @@ import socket
 from concurrent.futures import ThreadPoolExecutor
 
 import psycopg
-import selection
+import pytest
 from metastore_case import MetastoreCase
 from metastore_client import PORT, columns, connect, partition, text_table
 from pymetastore.hive_metastore import ttypes
@@ -18,6 +18,7 @@ from thrift.Thrift import TApplicationException
 from thrift.transport.TTransport import TFramedTransport
 
 
+@pytest.mark.ci
 class Calls(MetastoreCase):
     def test_only_committed_names_show(self):
         client, db = self.client, self.db
@@ -220,7 +221,3 @@ class Calls(MetastoreCase):
                 client.get_open_txns()
             self.assertEqual(raised.exception.type, TApplicationException.UNKNOWN_METHOD)
             self.assertEqual(client.get_databases("@hive#def*"), ["default"])
-
-
-if __name__ == "__main__":
-    selection.main()

@@ -3,7 +3,6 @@ import datetime
 from decimal import Decimal
 
 import psycopg
-import selection
 from apache_spark import SparkError, spark_session
 from metastore_case import MetastoreCase
 from metastore_client import PORT
@@ -191,7 +190,3 @@ class Engines(MetastoreCase):
         self.assert_rows("delta", "d", [(3,), (4,)])
         self.sql("CREATE VIEW own AS SELECT 1 AS id")
         self.assertLessEqual({("u",), ("v",)}, set(self.trino(f"SELECT table_name FROM hive.information_schema.columns WHERE table_schema = '{self.db}'")))
-
-
-if __name__ == "__main__":
-    selection.main(verbosity=2)

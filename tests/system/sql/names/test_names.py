@@ -5,20 +5,20 @@ In a statement, <t> is the name t with the suffix, <text t> is the same as a str
 """
 import itertools
 import json
-import os
 import re
 import unittest
+from collections.abc import Iterator
 from typing import Any
 
+import name_scripts as scripts
 import psycopg
-import scripts
-import selection
+import pytest
+from free_subnet import free_subnet
 from local_cluster import LocalCluster
 from postgres_server import PASSWORD, PostgresServer
 from subscribed import source_session, tusk_session
 from waiting import poll
 
-SUBNET = os.environ.get("TUSK_TEST_SUBNET", "127.0.221")
 SCHEMA_NUMBERS = itertools.count()
 ALL_ROWS = "SELECT * FROM <t> ORDER BY 1"
 Answer = tuple[list[str], list[tuple[Any, ...]]]
@@ -26,19 +26,23 @@ cluster: LocalCluster
 server: PostgresServer
 
 
-def setUpModule() -> None:
+@pytest.fixture(scope="module", autouse=True)
+def servers() -> Iterator[None]:
     global cluster, server
-    server = unittest.enterModuleContext(PostgresServer(f"{SUBNET}.200"))
-    server.query("ALTER ROLE writer SUPERUSER")
-    cluster = unittest.enterModuleContext(LocalCluster("--flows", "--set", f"sql.allowed_databases={server.host}", nodes=1, subnet=SUBNET))
+    host = f"{free_subnet()}.1"
+    with PostgresServer(host) as server, LocalCluster("--flows", "--set", f"sql.allowed_databases={host}", nodes=1) as cluster:
+        server.query("ALTER ROLE writer SUPERUSER")
+        yield
 
 
 def enclose(text: str, quote: str) -> str:
     return quote + text.replace(quote, 2 * quote) + quote
 
 
-class Mixed(unittest.TestCase):
-    suffix = """ it's "é".名"""
+class Plain(unittest.TestCase):
+    """A test that also fails here has a cause other than quoting."""
+
+    suffix = "_1"
 
     def setUp(self) -> None:
         self.schema = f"s{next(SCHEMA_NUMBERS)}{self.suffix}"
@@ -209,19 +213,26 @@ class Mixed(unittest.TestCase):
         self.assertEqual(self.execute("SELECT <c> FROM <t> WHERE <k> = 4"), [("c" + 2 * self.suffix,)])
 
 
-class Plain(Mixed):
-    """A test that also fails here has a cause other than quoting."""
+@pytest.mark.ci
+class Mixed(Plain):
+    suffix = """ it's "é".名"""
 
-    suffix = "_1"
 
-
-class Punctuation(Mixed):
+class Punctuation(Plain):
     suffix = ", (`x`); --%\\y"
 
+    @pytest.mark.ci
+    def test_hive(self) -> None:
+        super().test_hive()
 
-class PathPattern(Mixed):
+    @pytest.mark.ci
+    def test_profile(self) -> None:
+        super().test_profile()
+
+
+class PathPattern(Plain):
     suffix = "[1]*?{a}"
 
-
-if __name__ == "__main__":
-    selection.main()
+    @pytest.mark.ci
+    def test_checkpoint(self) -> None:
+        super().test_checkpoint()

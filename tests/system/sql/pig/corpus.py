@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Counts how many of the Pig scripts in a directory Tusk compiles, prints each refusal, and compares outputs with Apache Pig's.
 
 The directory has a subdirectory for each project. A script runs without its shell verbs, with 1 for undefined parameters, and with its
@@ -20,7 +19,7 @@ from collections import Counter
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from cases import record, sort_collections
+from apache_pig import record, sort_collections
 from local_cluster import BIN
 
 NUMBER = re.compile(r"\d+\.\d+(?:E-?\d+)?")

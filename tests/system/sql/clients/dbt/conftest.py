@@ -1,4 +1,4 @@
-"""Points dbt's test fixtures at the server at PGHOST:PGPORT, and reports each test as the other clients of run_clients do."""
+"""Points dbt's test fixtures at the server at PGHOST:PGPORT, and reports each test as the other programs of test_client_programs.py do."""
 import os
 
 import psycopg2
