@@ -5,7 +5,7 @@ import time
 
 from local_cluster import LocalCluster
 from outcomes import prepare
-from servers import Client, Server, postgres
+from sql_servers import Client, Server, postgres
 
 
 def drop_ms(client: Client) -> float:

@@ -16,7 +16,7 @@ import partitions
 import psycopg
 import stage_cost
 from local_cluster import ROOT, LocalCluster
-from servers import USER, postgres
+from sql_servers import USER, postgres
 
 THREADS = len(os.sched_getaffinity(0))
 

@@ -13,7 +13,7 @@ import duckdb
 import psycopg
 from local_cluster import LocalCluster
 from measure import THREADS, comparable, ones, seconds
-from servers import POSTGRES, USER, postgres
+from sql_servers import POSTGRES, USER, postgres
 
 
 def executemany_seconds(server: psycopg.Connection, rows: int) -> float:

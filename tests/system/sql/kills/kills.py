@@ -5,7 +5,6 @@ import argparse
 import secrets
 import sys
 import time
-from pathlib import Path
 
 from deltalake import DeltaTable
 from findings import Run
@@ -36,14 +35,12 @@ def main() -> None:
     parser.add_argument("--seconds", type=float, default=0, help="at most so long; 0: no limit")
     parser.add_argument("--seed", type=int, default=0, help="0: random, printed")
     parser.add_argument("--clients", type=int, default=4)
-    parser.add_argument("--subnet", default="127.0.22")
-    parser.add_argument("--bin", type=Path, default=Path("build/release/bin"))
     options = parser.parse_args()
     seed = options.seed or secrets.randbelow(1_000_000_000) + 1
     print(f"seed {seed}", flush=True)
 
     run = Run()
-    with LocalCluster(subnet=options.subnet, binaries=options.bin) as cluster:
+    with LocalCluster() as cluster:
         address, _ = cluster.sql_address()
         session = Session(run, address, "ann")
         create_tables(session, options.clients)

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
 
-from servers import Answer
+from sql_servers import Answer
 
 SENTENCES = Path(__file__).resolve().parents[4] / "docs/sql/differences.md"
 DATA, STATEMENT = "22", "42"  # classes of SQLSTATE

@@ -10,12 +10,13 @@ SETUP = ("CREATE TABLE t (id int PRIMARY KEY, n int); CREATE TABLE u (id int, n 
 TWO_TABLES = Scenario(SETUP, ("t", "u"))
 
 
-def random_statement(rng: random.Random) -> str:
+def random_statement(rng: random.Random, repeats_keys: bool) -> str:
     table, key, number = rng.choice("tu"), rng.randint(1, 5), rng.randint(1, 9)
+    new_key = key + 2 if repeats_keys or table == "u" else rng.randrange(10, 1 << 30)
     where = rng.choice([f"id = {key}", f"id = {key}", f"n > {key * 7}"])
     return rng.choice([
         *[f"SELECT id, n FROM {table}", f"UPDATE {table} SET n = n + {number} WHERE {where} RETURNING id, n",
-          f"INSERT INTO {table} (id, n) VALUES ({key + 2}, {number})"] * 3,
+          f"INSERT INTO {table} (id, n) VALUES ({new_key}, {number})"] * 3,
         *[f"DELETE FROM {table} WHERE {where}"] * 2,
         f"INSERT INTO t (id, n) VALUES ({key}, {number}) ON CONFLICT (id) DO {rng.choice(['NOTHING', 'UPDATE SET n = t.n * 2'])}",
         f"INSERT INTO u (id, n) SELECT {key}, sum(n) FROM {table}",
@@ -24,11 +25,12 @@ def random_statement(rng: random.Random) -> str:
         f"ALTER TABLE {table} {rng.choice([f'ADD c{key} int DEFAULT {number}', 'ADD CHECK (n > 5)', 'ALTER n TYPE bigint USING n * 2'])}"])
 
 
-def random_schedule(seed: int) -> list[Step]:
+def random_schedule(seed: int, repeats_keys: bool) -> list[Step]:
+    """Without `repeats_keys`, no statement violates the primary key."""
     rng = random.Random(seed)
     transactions = []
     for session in range(rng.randint(2, 3)):
-        body = [random_statement(rng) for _ in range(rng.randint(1, 3))]
+        body = [random_statement(rng, repeats_keys) for _ in range(rng.randint(1, 3))]
         body[0] = f"BEGIN ISOLATION LEVEL {rng.choice(['READ COMMITTED', 'READ COMMITTED', 'REPEATABLE READ'])}; {body[0]}"
         transactions.append([Step(session, *each) for each in enumerate([*body, rng.choice(["COMMIT"] * 7 + ["ROLLBACK"])])])
     turns = [step.session for steps in transactions for step in steps]

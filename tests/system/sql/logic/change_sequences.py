@@ -5,7 +5,7 @@ from collections import Counter
 
 from outcomes import NOT_SUPPORTED, prepare, require_same, reset_schema
 from psycopg import pq
-from servers import Answer, Client
+from sql_servers import Answer, Client
 
 TABLES, VIEWS, COLUMNS = ("t", "u", "_w"), ("v",), ("a", "b", "c", "d")
 # Each converts to all others. Strings hold digits.
@@ -18,6 +18,8 @@ LIST_KEYS = """SELECT conrelid::regclass, conname, pg_get_constraintdef(oid) FRO
     WHERE connamespace = 'changes'::regnamespace AND contype IN ('p', 'u') ORDER BY oid"""
 # These can give a row the key that another row loses in the same statement.
 MOVE_KEYS = ("UPDATE", "WITH")
+# With its default settings, Tusk accepts duplicate keys and some mixtures of types.
+ONLY_IF_STRICT = ("23505", "42804", "42846", "42883")
 
 
 class ChangeGenerator:
@@ -120,8 +122,22 @@ def ask_and_check_keys_afterwards(postgres: Client, sql: str) -> Answer:
     return answer
 
 
-def run_sequence(seed: int, tusk: Client, postgres: Client, log: list[str], notes: Counter[str]) -> None:
+def needs_strict_settings(postgres: Client, sql: str) -> bool:
+    """Tries the statement on PostgreSQL, and takes it back."""
+    if sql.startswith(("BEGIN", "SAVEPOINT", "COMMIT", "ROLLBACK")):
+        return False
+    is_idle = postgres.wire.transaction_status == pq.TransactionStatus.IDLE
+    prepare(postgres, "BEGIN" if is_idle else "SAVEPOINT trial")
+    answer = postgres.ask(sql)
+    prepare(postgres, "ROLLBACK" if is_idle else "ROLLBACK TO trial; RELEASE trial")
+    return answer.sqlstate in ONLY_IF_STRICT
+
+
+def run_sequence(seed: int, tusk: Client, postgres: Client, log: list[str], notes: Counter[str], default_settings: bool) -> None:
     def compare(sql: str) -> None:
+        if default_settings and needs_strict_settings(postgres, sql):
+            notes["left out, because only strict settings refuse it"] += 1
+            return
         log.append(sql)
         ours = tusk.ask(sql)
         if ours.sqlstate == NOT_SUPPORTED:

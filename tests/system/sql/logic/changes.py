@@ -7,9 +7,13 @@ from collections import Counter
 from contextlib import ExitStack
 
 from change_schedules import TWO_TABLES, random_schedule
-from change_sequences import run_sequence
-from outcomes import MismatchError, prepare
+from change_sequences import STATEMENTS, run_sequence
+from interleavings import NEEDLESS_CONFLICTS
+from outcomes import MismatchError, exceeds_ceiling, prepare
 from server_options import add_server_options, open_servers
+
+MOST_REFUSED_PERCENT = 1
+MOST_NEEDLESS_CONFLICTS_PERCENT = 10
 
 
 def main() -> int:
@@ -17,7 +21,7 @@ def main() -> int:
     parser.add_argument("--seed", type=int, default=random.randrange(1 << 31), help="of the first case; the others count up from it")
     parser.add_argument("--sequences", type=int, default=200)
     parser.add_argument("--schedules", type=int, default=200)
-    add_server_options(parser, "127.0.161")
+    add_server_options(parser)
     options = parser.parse_args()
     print(f"seed {options.seed}", flush=True)
     cases = [(kind, options.seed + n) for kind, count in (("sequence", options.sequences), ("schedule", options.schedules)) for n in range(count)]
@@ -26,20 +30,25 @@ def main() -> int:
     with ExitStack() as stack:
         tusk, postgres = ([server.connect() for _ in range(3)] for server in open_servers(options, stack))
         for client in tusk + postgres:
-            prepare(client, "SET tusk.enforce_keys = on; SET tusk.strict_reads = on; SET lock_timeout = '10ms'")
+            prepare(client, "SET lock_timeout = '10ms'")
+            if not options.default_settings:
+                prepare(client, "SET tusk.enforce_keys = on; SET tusk.strict_reads = on")
         for kind, seed in cases:
             log: list[str] = []
             try:
                 if kind == "sequence":
-                    run_sequence(seed, tusk[0], postgres[0], log, notes)
+                    run_sequence(seed, tusk[0], postgres[0], log, notes, options.default_settings)
                 else:
-                    TWO_TABLES.compare(random_schedule(seed), tusk, postgres, log, notes)
+                    TWO_TABLES.compare(random_schedule(seed, repeats_keys=not options.default_settings), tusk, postgres, log, notes)
             except MismatchError as mismatch:
                 failed += 1
                 print(f"FAILED: {kind} {seed}: {mismatch}", *(f"    {sql};" for sql in log), sep="\n", flush=True)
     for note, count in notes.most_common():
         print(f"{count} x {note}")
-    print(f"{len(cases) - failed} passed, {failed} failed")
+    passed, refused = len(cases) - failed, sum(count for note, count in notes.items() if note.startswith("refused"))
+    failed += exceeds_ceiling("statements that only Tusk refuses", refused, options.sequences * STATEMENTS, MOST_REFUSED_PERCENT)
+    failed += exceeds_ceiling("schedules with a needless conflict", notes[NEEDLESS_CONFLICTS], options.schedules, MOST_NEEDLESS_CONFLICTS_PERCENT)
+    print(f"{passed} passed, {failed} failed")
     return 1 if failed else 0
 
 

@@ -11,16 +11,21 @@ from dataclasses import dataclass
 
 import causes
 from generate import Generated, Generator
-from servers import Answer, Client, Server, gateway, postgres
+from outcomes import exceeds_ceiling, is_loosely_accepted
+from server_options import add_server_options, open_servers
+from sql_servers import Answer, Client, Server
 
 SCHEMA = "differential"
 FLOATS = {700, 701}
+# For the known causes.
+MOST_REFUSED_PERCENT = 1
 
 
 @dataclass
 class Difference:
     cause: str
     known: bool
+    refused: bool  # only by Tusk
     sql: str
     ours: str
     theirs: str
@@ -91,9 +96,8 @@ def main() -> int:
     parser = argparse.ArgumentParser()
     parser.add_argument("--seed", type=int, default=random.randrange(1 << 31))
     parser.add_argument("--statements", type=int, default=20000)
-    parser.add_argument("--subnet", default="127.0.16")
     parser.add_argument("--examples", type=int, default=1, help="of each cause")
-    parser.add_argument("--against", nargs=2, metavar="HOST:PORT", help="a gateway and a PostgreSQL that run")
+    add_server_options(parser)
     options = parser.parse_args()
     if missing := causes.undocumented():
         parser.error(f"{causes.SENTENCES.name} has no line for: {missing[0]}")
@@ -102,10 +106,7 @@ def main() -> int:
     tables = generator.tables()
     statements = [generator.statement() for _ in range(options.statements)]
     with contextlib.ExitStack() as stack:
-        if options.against:
-            ours, theirs = (Server("", address.split(":")[0], int(address.split(":")[1])) for address in options.against)
-        else:
-            ours, theirs = stack.enter_context(gateway(options.subnet)), stack.enter_context(postgres(options.subnet))
+        ours, theirs = open_servers(options, stack)
         for server in (ours, theirs):
             client = server.connect()
             for sql in (f"drop schema if exists {SCHEMA} cascade", f"create schema {SCHEMA}", f"set search_path = {SCHEMA}", *tables):
@@ -124,9 +125,9 @@ def run(statements: list[Generated], ours: Server, theirs: Server) -> list[Diffe
         pair, found = Pair(ours, theirs), []
         for statement in statements[number::3]:
             one, other = pair.ask(statement)
-            if cause := compare(statement.ordered, one, other):
+            if not is_loosely_accepted(one, other) and (cause := compare(statement.ordered, one, other)):
                 sentence = causes.known(statement.sql, one, other)
-                found.append(Difference(sentence or cause, bool(sentence), statement.sql, brief(one), brief(other)))
+                found.append(Difference(sentence or cause, bool(sentence), bool(one.sqlstate and not other.sqlstate), statement.sql, brief(one), brief(other)))
         return found
 
     with ThreadPoolExecutor(3) as pool:
@@ -143,7 +144,9 @@ def report(differences: list[Difference], count: int, examples: int, seconds: fl
             print(f"  {example.sql}\n  PostgreSQL: {example.theirs}\n  gateway:    {example.ours}")
     failed = sum(not difference.known for difference in differences)
     print(f"\n{count} statements in {seconds:.0f} s, {len(differences) - failed} with a known difference")
-    print(f"{count - failed} passed, {failed} failed")
+    passed, refused = count - failed, sum(difference.refused for difference in differences)
+    failed += exceeds_ceiling("statements that only Tusk refuses", refused, count, MOST_REFUSED_PERCENT)
+    print(f"{passed} passed, {failed} failed")
     return 1 if failed else 0
 
 

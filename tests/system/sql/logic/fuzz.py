@@ -8,7 +8,9 @@ import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
 
-from servers import USER, Client, Server, gateway
+from outcomes import exceeds_ceiling
+from server_options import add_settings_option, gateway
+from sql_servers import USER, Client, Server
 
 TABLES = (
     "create table people (id int, name text, born date, height numeric(5,2), alive bool)",
@@ -18,6 +20,7 @@ TABLES = (
     "create view tall as select id, name from people where height > 5",
 )
 INTERNAL, CRASHED = "XX000", "57P02"
+MOST_REFUSED_PERCENT = 50
 
 
 def make(server: Server, seed: int, count: int) -> list[str]:
@@ -50,10 +53,10 @@ def main() -> int:
     parser = argparse.ArgumentParser()
     parser.add_argument("--seed", type=int, default=random.randrange(1 << 31))
     parser.add_argument("--statements", type=int, default=2000)
-    parser.add_argument("--subnet", default="127.0.18")
+    add_settings_option(parser)
     options = parser.parse_args()
     print(f"seed {options.seed}", flush=True)
-    with gateway(options.subnet) as server:
+    with gateway(options.default_settings) as server:
         client = server.connect()
         for sql in TABLES:
             if (answer := client.ask(sql)).sqlstate:
@@ -66,8 +69,9 @@ def main() -> int:
     failures = [failure for part in parts for failure in part[1]]
     print("\n\n".join(failures))
     print(f"{len(statements)} statements in {time.monotonic() - begun:.0f} s, {codes['']} of them with rows; errors: " + ", ".join(f"{code} {count}" for code, count in codes.most_common(9) if code))
-    print(f"{len(statements) - len(failures)} passed, {len(failures)} failed")
-    return 1 if failures or not codes[""] else 0
+    failed = len(failures) + exceeds_ceiling("refused statements", len(statements) - codes[""], len(statements), MOST_REFUSED_PERCENT)
+    print(f"{len(statements) - len(failures)} passed, {failed} failed")
+    return 1 if failed or not codes[""] else 0
 
 
 sys.exit(main())

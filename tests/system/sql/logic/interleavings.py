@@ -13,9 +13,15 @@ from typing import NamedTuple
 
 from outcomes import MismatchError, outcome, prepare, require_same, reset_schema
 from psycopg import pq
-from servers import Answer, Client
+from sql_servers import Answer, Client
 
 WOULD_WAIT, CONFLICT = "55P03", "40001"
+NEEDLESS_CONFLICTS = "conflicts where PostgreSQL neither waits nor fails"
+
+
+def is_warned(answer: Answer) -> bool:
+    """Without tusk.strict_reads, a transaction that has changed nothing gets only a warning in place of a conflict."""
+    return answer.has_notice("another transaction has altered or truncated")
 
 
 class Step(NamedTuple):
@@ -57,15 +63,16 @@ class Scenario:
             pending[step.session].append(step)
             if tusk[step.session].wire.transaction_status == pq.TransactionStatus.IDLE:
                 transaction = pending.pop(step.session)
-                committed.update([] if answer.sqlstate or answer.tag == "ROLLBACK" else transaction)
+                if not (answer.sqlstate or answer.tag == "ROLLBACK" or any(is_warned(answers[each]) for each in transaction)):
+                    committed.update(transaction)
         return answers, [step for step in steps if step in committed]
 
     def compare(self, steps: list[Step], tusk: Sequence[Client], postgres: Sequence[Client], log: list[str], notes: Counter[str]) -> None:
         ours, survivors = self.run(tusk, steps)
         log.extend(f"/* {step.session} */ {step.sql} /* {answer.sqlstate or answer.tag} {answer.rows or ''} */" for step, answer in ours.items())
         for step, theirs in itertools.takewhile(lambda each: each[1].sqlstate != WOULD_WAIT, self.replay(postgres, steps)):
-            if CONFLICT in (ours[step].sqlstate, theirs.sqlstate):
-                notes["conflicts where PostgreSQL neither waits nor fails"] += theirs.sqlstate != CONFLICT
+            if CONFLICT in (ours[step].sqlstate, theirs.sqlstate) or is_warned(ours[step]):
+                notes[NEEDLESS_CONFLICTS] += theirs.sqlstate != CONFLICT
                 break
             require_same(step.sql, ours[step], theirs)
         for step, theirs in self.replay(postgres, survivors + self.final_rows()):

@@ -10,7 +10,8 @@ from collections import Counter
 from collections.abc import Iterator
 
 import psycopg
-from servers import OTHERS, USER, Server, gateway, postgres
+from server_options import add_settings_option, gateway
+from sql_servers import OTHERS, USER, Server, postgres
 
 USERS = (*OTHERS, "eve")
 STATEMENTS_PER_ROUND = 150
@@ -179,11 +180,11 @@ def main() -> int:
     parser = argparse.ArgumentParser()
     parser.add_argument("--seed", type=int, default=random.randrange(1 << 32))
     parser.add_argument("--rounds", type=int, default=20)
-    parser.add_argument("--subnet", default="127.0.17")
+    add_settings_option(parser)
     options = parser.parse_args()
     print(f"seed {options.seed}", flush=True)
     counts: Counter[str] = Counter()
-    with gateway(options.subnet) as ours, postgres(options.subnet) as theirs:
+    with gateway(options.default_settings) as ours, postgres() as theirs:
         theirs.connect().ask("CREATE ROLE eve LOGIN; GRANT CREATE ON DATABASE postgres TO PUBLIC")
         tusk, peer = Sessions(ours), Sessions(theirs)
         for number in range(options.rounds):

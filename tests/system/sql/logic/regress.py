@@ -8,17 +8,21 @@ from contextlib import ExitStack
 from pathlib import Path
 from typing import TextIO
 
+from outcomes import exceeds_ceiling
 from psycopg import pq
 from regress_causes import fingerprint, undocumented_causes
 from regress_compare import CREATED_NAME, NOT_RUN, Judge, Outcome, Verdict
 from regress_script import Statement, read_statements
-from servers import Answer, Client, Server, gateway, postgres
+from server_options import add_server_options, open_servers
+from sql_servers import Answer, Client, Server
 
 TYPE_FILES = """boolean char name varchar text int2 int4 int8 oid float4 float8 numeric numerology uuid enum strings date time timetz timestamp
                 timestamptz interval horology arrays json jsonb"""
 QUERY_FILES = """select select_distinct select_distinct_on select_having select_implicit select_into join subselect union case aggregates window
                  groupingsets with limit insert update delete"""
 GROUPS = {"types": TYPE_FILES.split(), "queries": QUERY_FILES.split()}
+# The outcomes `unsupported` and `error`, in a run of a whole group.
+MOST_REFUSED_PERCENT = {"types": 9.4, "queries": 33.6}
 # These files read the tables that other files leave behind.
 PREREQUISITES = {"horology": ["date", "time", "timetz", "timestamp", "timestamptz", "interval"]}
 SHARED_SCHEMA = "regress_shared"
@@ -160,20 +164,13 @@ def print_counts(name: str, counts: Counter[Outcome]) -> None:
     print(f"{name:20}{counts.total():12}{''.join(f'{counts[outcome]:12}' for outcome in Outcome)}{share:>14}", flush=True)
 
 
-def running_server(name: str, address: str) -> Server:
-    host, port = address.rsplit(":", 1)
-    return Server(name, host, int(port))
-
-
 def main() -> int:
     parser = argparse.ArgumentParser(prog="tests/system/sql/regress", description=__doc__)
     parser.add_argument("directory", type=Path, help="src/test/regress of PostgreSQL 15's sources")
     parser.add_argument("files", nargs="*", help="names such as int4, or the groups types and queries; default: both groups")
-    parser.add_argument("--tusk", metavar="HOST:PORT", help="a running gateway, in which schemas named regress_* are replaced")
-    parser.add_argument("--postgres", metavar="HOST:PORT", help="a running PostgreSQL 15, in which schemas named regress_* are replaced")
     parser.add_argument("--report", type=Path, default=Path("build/regress.txt"), help="receives every mismatch (default: %(default)s)")
     parser.add_argument("--timeout", type=int, default=10, metavar="SECONDS", help="for each statement (default: %(default)s)")
-    parser.add_argument("--subnet", default="127.0.19", help="for the servers that it starts")
+    add_server_options(parser)
     options = parser.parse_intermixed_args()
     files = [file for name in options.files or GROUPS for file in GROUPS.get(name, [Path(name).stem])]
     for file in ("test_setup", *files):
@@ -181,15 +178,18 @@ def main() -> int:
             parser.error(f"{options.directory} has no sql/{file}.sql")
     options.report.parent.mkdir(parents=True, exist_ok=True)
     with ExitStack() as stack:
-        oracle = running_server("postgresql", options.postgres) if options.postgres else stack.enter_context(postgres(options.subnet))
-        tusk = running_server("tusk", options.tusk) if options.tusk else stack.enter_context(gateway(options.subnet))
+        tusk, oracle = open_servers(options, stack)
         run = Run(options.directory, (oracle, tusk), options.timeout, stack.enter_context(options.report.open("w")))
         print(f"{'file':20}{'statements':>12}{''.join(f'{outcome.value:>12}' for outcome in Outcome)}{'of supported':>14}")
         for file in files:
             run.run_file(file)
+    refuses_too_many = False
     for group, members in GROUPS.items():
         if set(members) <= set(run.counts):
-            print_counts(f"all {group}", sum((run.counts[file] for file in members), Counter()))
+            counts: Counter[Outcome] = sum((run.counts[file] for file in members), Counter())
+            print_counts(f"all {group}", counts)
+            refused = counts[Outcome.UNSUPPORTED] + counts[Outcome.ERROR]
+            refuses_too_many |= exceeds_ceiling("unsupported or an error", refused, counts.total(), MOST_REFUSED_PERCENT[group])
     total: Counter[Outcome] = sum(run.counts.values(), Counter())
     print_counts("all", total)
     print(f"The mismatches are in {options.report}.")
@@ -197,7 +197,7 @@ def main() -> int:
         print(f"FAILED: docs/sql/differences.md does not contain the cause: {words}")
     if total[Outcome.SILENT]:
         print(f"FAILED: {total[Outcome.SILENT]} statements return another value for no documented cause")
-    return 1 if total[Outcome.SILENT] or undocumented_causes() or not total[Outcome.MATCH] else 0
+    return 1 if total[Outcome.SILENT] or refuses_too_many or undocumented_causes() or not total[Outcome.MATCH] else 0
 
 
 if __name__ == "__main__":

@@ -7,7 +7,7 @@ from enum import Enum
 
 from regress_causes import documented_cause
 from regress_script import TOKEN, Statement
-from servers import Answer
+from sql_servers import Answer
 
 Row = tuple[str | None, ...]
 FIRST_USER_OID = 16384

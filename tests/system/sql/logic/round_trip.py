@@ -10,7 +10,8 @@ from dataclasses import dataclass, field
 
 from psycopg import pq
 from random_values import ZONES, Draw, Values
-from servers import Client, Server, gateway, postgres
+from server_options import add_server_options, open_servers
+from sql_servers import Client
 
 Row = Sequence[str | None]
 TEXT, BINARY = 0, 1
@@ -204,20 +205,13 @@ def main() -> int:
     parser.add_argument("--rounds", type=int, default=30)
     parser.add_argument("--singles", type=int, default=4, help="the types in each round that get a partitioned table, and a load that fails")
     parser.add_argument("--types", default=".*", help="a pattern for the names of the types")
-    parser.add_argument("--subnet", default="127.0.21")
-    parser.add_argument("--tusk", help="HOST:PORT of a running gateway")
-    parser.add_argument("--postgres", help="HOST:PORT of a running PostgreSQL 15 with the locale C.UTF-8")
+    add_server_options(parser)
     options = parser.parse_args()
     print(f"seed {options.seed}")
     values = Values(options.seed)
     types = {name: draw for name, draw in values.types().items() if re.fullmatch(options.types, name)}
     with ExitStack() as stack:
-        clients = []
-        for address, start in ((options.tusk, gateway), (options.postgres, postgres)):
-            host, _, port = (address or "").partition(":")
-            server = Server(start.__name__, host, int(port or 5432)) if address else stack.enter_context(start(options.subnet))
-            clients.append(server.connect())
-        comparison = Comparison(*clients)
+        comparison = Comparison(*(server.connect() for server in open_servers(options, stack)))
         for _ in range(options.rounds):
             run_round(comparison, values, types, options.singles)
     print(f"{comparison.passed} passed, {comparison.failed} failed")

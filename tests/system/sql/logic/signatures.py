@@ -8,9 +8,10 @@ from collections import Counter
 from contextlib import ExitStack
 from functools import cache
 
+from outcomes import exceeds_ceiling
 from server_options import add_server_options, open_servers
-from servers import Answer, Client
 from signature_calls import ROWS, CallWriter, Signature, read_signatures
+from sql_servers import Answer, Client
 
 NUMBERS = f"(VALUES {', '.join(f'({row + 1})' for row in range(ROWS))}) AS numbers (n)"
 # The values of these depend on the server, the clock or chance, so only their types are compared.
@@ -32,6 +33,7 @@ NEED_CONSTANTS = ("top", "quantiles")
 NOT_IN_POSTGRES = ("42883", "42846", "42725", "42704", "42809")
 NUMERIC_OID = 1700
 EXPRESSIONS_PER_JOB = 150
+MOST_REFUSED_PERCENT = 1
 
 
 def query_of(signature: Signature, columns: str, source: str = NUMBERS) -> str:
@@ -52,7 +54,7 @@ class Checker:
         self.tusk, self.postgres = tusk, postgres
         self.type_names = {int(oid or 0): name for oid, name in postgres.ask("SELECT oid, format_type(oid, -1) FROM pg_type").rows}
         self.engine_type = cache(self.ask_engine_type)
-        self.passed = self.failed = 0
+        self.passed = self.failed = self.calls = self.refused = 0
         for client in (tusk, postgres):
             client.ask("SET timezone = 'America/Los_Angeles'")
             client.ask("SET statement_timeout = '60s'")
@@ -94,6 +96,8 @@ class Checker:
             agrees = True
         else:
             agrees = summarize(ours) == summarize(theirs) or (ours.sqlstate == "0A000" and not checks_engine_type)
+        self.calls += 1
+        self.refused += agrees and ours.sqlstate not in ("", theirs.sqlstate)
         fault = "" if agrees else f"Tusk:       {describe(ours)}\n  PostgreSQL: {describe(theirs)}"
         if checks_engine_type and not fault and not ours.sqlstate and not signature.result.startswith("reg"):
             fault = self.engine_type_fault(signature, expression, ours.types[0])
@@ -126,7 +130,7 @@ def main() -> int:
     parser.add_argument("--rounds", type=int, default=20, help="calls of each signature (default: %(default)s)")
     parser.add_argument("--only", default="", metavar="PATTERN", help="selects signatures, such as 'times: operator'")
     parser.add_argument("--stages", action="store_true", help="also runs the first call of each signature as stages")
-    add_server_options(parser, "127.0.122")
+    add_server_options(parser)
     options = parser.parse_args()
     print(f"seed {options.seed}")
     with ExitStack() as stack:
@@ -147,6 +151,9 @@ def main() -> int:
             for calls in for_stages.values():
                 for start in range(0, len(calls), EXPRESSIONS_PER_JOB):
                     checker.check_stages(calls[start : start + EXPRESSIONS_PER_JOB])
+    # The refusals gather at a few signatures, so the share says nothing about a selection.
+    if not options.only:
+        checker.failed += exceeds_ceiling("excused refusals", checker.refused, checker.calls, MOST_REFUSED_PERCENT)
     print(f"{checker.passed} passed, {checker.failed} failed")
     return 1 if checker.failed or not checker.passed else 0
 

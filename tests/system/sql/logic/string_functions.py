@@ -7,7 +7,7 @@ import sys
 from contextlib import ExitStack
 
 from server_options import add_server_options, open_servers
-from servers import Answer
+from sql_servers import Answer
 
 # Each name in braces is a method of Arguments.
 CALLS = """
@@ -154,7 +154,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--seed", type=int, default=random.randrange(1 << 32))
     parser.add_argument("--calls", type=int, default=50000)
-    add_server_options(parser, "127.0.21")
+    add_server_options(parser)
     options = parser.parse_args()
     print(f"seed {options.seed}")
     arguments, calls, failed = Arguments(options.seed), re.split(r"; |\n", CALLS.strip()), 0

@@ -5,7 +5,14 @@ import re
 import sys
 from contextlib import ExitStack
 
-from outcomes import NOT_SUPPORTED, MismatchError, prepare, require_same, reset_schema
+from outcomes import (
+    NOT_SUPPORTED,
+    MismatchError,
+    exceeds_ceiling,
+    prepare,
+    require_same,
+    reset_schema,
+)
 from server_options import add_server_options, open_servers
 
 # Four values of each type. The second and the fourth are equal, and differ in their form where the type allows that.
@@ -47,15 +54,16 @@ CONSTRUCTS = [
 ]
 # A value can have another form in the engine when it is computed than when it is read from a table.
 SOURCES = [("stored", "stored"), ("computed", "computed"), ("stored", "computed"), ("computed", "stored")]
+MOST_REFUSED_PERCENT = 1
 
 
 def main() -> int:
     parser = argparse.ArgumentParser()
     parser.add_argument("--types", default="", metavar="REGEX", help="only the types that match")
-    add_server_options(parser, "127.0.162")
+    add_server_options(parser)
     options = parser.parse_args()
     queries = list(dict.fromkeys(construct.format(a=a, b=b) for construct in CONSTRUCTS for a, b in SOURCES))
-    passed = failed = 0
+    passed = failed = refused = 0
     with ExitStack() as stack:
         tusk, postgres = (server.connect() for server in open_servers(options, stack))
         for name in filter(re.compile(options.types).search, VALUES):
@@ -69,6 +77,7 @@ def main() -> int:
                 if (theirs := postgres.ask(sql)).sqlstate == "42883":
                     continue
                 if (ours := tusk.ask(sql)).sqlstate == NOT_SUPPORTED:
+                    refused += 1
                     print(f"refused: {name}: {ours.message}")
                     continue
                 try:
@@ -77,6 +86,7 @@ def main() -> int:
                 except MismatchError as mismatch:
                     failed += 1
                     print(f"FAILED: {name}: {mismatch}", flush=True)
+    failed += exceeds_ceiling("refused statements", refused, passed + failed + refused, MOST_REFUSED_PERCENT)
     print(f"{passed} passed, {failed} failed")
     return 1 if failed or not passed else 0
 

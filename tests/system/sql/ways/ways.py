@@ -16,7 +16,7 @@ import star_schema
 import typed_queries
 
 ROOT = pathlib.Path(__file__).resolve().parents[4]
-PROGRAM = ROOT / "build/release/bin/sql_ways"
+PROGRAM = pathlib.Path(os.environ.get("TUSK_TEST_BIN", ROOT / "build/release/bin")).resolve() / "sql_ways"
 TPCH_SCALE = "0.03"  # two groups of rows in the largest table, which tasks can share
 TPCDS_SCALE = "0.03"
 TPCDS_PARTITIONS = 3

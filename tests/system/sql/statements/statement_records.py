@@ -70,12 +70,12 @@ def parse(lines: list[str], number: int) -> Record:
         at += 1
     for condition in record.conditions:
         if condition.split()[1:2] not in (["tusk"], ["postgresql"]):
-            raise SystemExit(f"line {number}: {condition} names no server; there are tusk and postgresql")
+            raise ValueError(f"line {number}: {condition} names no server; there are tusk and postgresql")
     if at == len(lines):
         return record
     record.kind, *record.words = lines[at].split()
     if record.kind not in ("statement", "query", "halt", "hash-threshold"):
-        raise SystemExit(f"line {number + at}: {record.kind} is no kind of record; there are statement, query, hash-threshold and halt")
+        raise ValueError(f"line {number + at}: {record.kind} is no kind of record; there are statement, query, hash-threshold and halt")
     body = lines[at + 1 :]
     if "----" in body:
         end = body.index("----")

@@ -1,17 +1,24 @@
-"""What tests/system/sql/text_files/run runs."""
-import argparse
+"""Generated CSV and JSON files give the same rows through every way in, and every export reads back equal.
+
+TUSK_TEST_ROUNDS is the number of files for each test. TUSK_TEST_LARGE=1 grows some files beyond the sample.
+"""
 import csv
 import getpass
 import io
+import itertools
 import json
+import os
 import random
 import re
-import sys
-import traceback
 from pathlib import Path
 
-from local_cluster import CommandFailed, LocalCluster, seeded_random
+import pytest
+from local_cluster import CommandFailed, LocalCluster
 from saved_files import COLUMNS, Row, Style, generate_rows
+
+ROUNDS = int(os.environ.get("TUSK_TEST_ROUNDS", "6"))
+IS_LARGE = os.environ.get("TUSK_TEST_LARGE") == "1"
+pytestmark = pytest.mark.cluster("--ingest", nodes=1)
 
 DECLARED = "(" + ", ".join(f"{name} {kind}" for name, kind in COLUMNS.items()) + ")"
 TYPED = ", ".join(f"{name}::{kind} AS {name}" for name, kind in COLUMNS.items())
@@ -36,13 +43,16 @@ EXPORTED_VALUES = {
 
 
 class Site:
-    def __init__(self, cluster: LocalCluster, rng: random.Random, is_large: bool) -> None:
-        self.cluster, self.rng, self.is_large, self.names = cluster, rng, is_large, 0
+    """No two tables or files have the same name, whichever test makes them."""
+
+    numbers = itertools.count(1)
+
+    def __init__(self, cluster: LocalCluster, rng: random.Random) -> None:
+        self.cluster, self.rng = cluster, rng
         self.address = cluster.sql_address()
 
     def new_name(self) -> str:
-        self.names += 1
-        return f"t{self.names}"
+        return f"t{next(self.numbers)}"
 
     def sql(self, *statements: str, stdin: str = "") -> str:
         commands = [word for statement in statements for word in ("-c", statement)]
@@ -79,6 +89,12 @@ class Site:
         return settings
 
 
+@pytest.fixture
+def site(cluster: LocalCluster, rng: random.Random) -> Site:
+    cluster.env = {"XDG_STATE_HOME": str(cluster.scratch / "state")}
+    return Site(cluster, rng)
+
+
 def copy_text(rows: list[Row] | list[dict[str, str | None]]) -> str:
     """The text format of PostgreSQL's COPY."""
     def field(value: object) -> str:
@@ -94,9 +110,11 @@ def assert_same_lines(got: str, expected: str, what: object) -> None:
     assert got == expected, f"{what}: {got.count(chr(10))} rows for {expected.count(chr(10))}; got and expected: {differing[:1]}"
 
 
-def all_ways_in_give_the_saved_rows(site: Site) -> None:
+@pytest.mark.ci
+@pytest.mark.parametrize("_round", range(ROUNDS))
+def test_all_ways_in_give_the_saved_rows(site: Site, _round: int) -> None:
     style = Style.choose(site.rng)
-    rows = generate_rows(site.rng, 120_000 if site.is_large and site.rng.random() < 0.1 else site.rng.choice([1, 3, 50, 300]))
+    rows = generate_rows(site.rng, 120_000 if IS_LARGE and site.rng.random() < 0.1 else site.rng.choice([1, 3, 50, 300]))
     file = site.save(style, style.header() + "".join(map(style.record, rows)))
     ways = ["path", "external table", "COPY", "load"] + ["stages"] * (site.rng.random() < 0.3)
     # The collector reports a title as a record that it cannot parse.
@@ -108,7 +126,9 @@ def all_ways_in_give_the_saved_rows(site: Site) -> None:
             assert way == "path" and "may have thousands or a fraction" in str(error), (way, style, error)
 
 
-def all_ways_in_name_the_line_of_a_bad_row(site: Site) -> None:
+@pytest.mark.ci
+@pytest.mark.parametrize("_round", range(ROUNDS))
+def test_all_ways_in_name_the_line_of_a_bad_row(site: Site, _round: int) -> None:
     style, rows = Style.choose(site.rng), generate_rows(site.rng, 40)
     records, bad = list(map(style.record, rows)), site.rng.randrange(1, len(rows))
     damage = site.rng.choice(["fraction", "no such day", "extra field"])
@@ -128,7 +148,9 @@ def all_ways_in_name_the_line_of_a_bad_row(site: Site) -> None:
             raise AssertionError(f"{way} took a row with the damage '{damage}': {style}")
 
 
-def every_export_reads_back_equal(site: Site) -> None:
+@pytest.mark.ci
+@pytest.mark.parametrize("_round", range(2 * ROUNDS))
+def test_every_export_reads_back_equal(site: Site, _round: int) -> None:
     rng = site.rng
     kinds = ["text", *rng.sample(list(EXPORTED_VALUES), rng.choice([0, 1, 5, 12]))]
     form = rng.choice(["csv", "csv", "json", "parquet"])
@@ -158,12 +180,13 @@ def every_export_reads_back_equal(site: Site) -> None:
     assert sorted(value or "" for value in peer) == sorted(row["c0"] or "" for row in rows), text
 
 
-def formulas_are_escaped_for_the_client(site: Site) -> None:
+@pytest.mark.ci
+def test_formulas_are_escaped_for_the_client(site: Site) -> None:
     got = site.sql("""COPY (SELECT '=1+1' AS "@a", -5 AS b, '-x' AS c) TO STDOUT (FORMAT csv, HEADER, ESCAPE_FORMULAS)""")
     assert list(csv.reader(io.StringIO(got))) == [["'@a", "b", "c"], ["'=1+1", "-5", "'-x"]], got
 
 
-def a_large_file_is_split_among_tasks_and_exported_by_them(site: Site) -> None:
+def test_a_large_file_is_split_among_tasks_and_exported_by_them(site: Site) -> None:
     note, count, table = "x" * 150 + '\n"", 1,' + "y" * 150, 330_000, site.new_name()
     (site.cluster.scratch / table).write_text("id,note\n" + "".join(f'{i},"{note}"\n' for i in range(count)))
     site.cluster.tusk("dfs", "-put", table, "/")
@@ -172,31 +195,3 @@ def a_large_file_is_split_among_tasks_and_exported_by_them(site: Site) -> None:
     site.sql("SET tusk.mode = batch", f"COPY (SELECT * FROM 'dfs:///{table}') TO 'dfs:///{table}_out/' (FORMAT json)")
     assert site.cluster.tusk("dfs", "-ls", f"/{table}_out").count("/part-") > 1
     assert site.sql("SET tusk.mode = batch", query % "_out") == f"{count}|{count * (count - 1) // 2}|{len(note) - 1}\n"
-
-
-def main() -> int:
-    parser = argparse.ArgumentParser(prog="tests/system/sql/text_files/run")
-    parser.add_argument("--rounds", type=int, default=6)
-    parser.add_argument("--large", action="store_true")
-    parser.add_argument("--subnet", default="127.0.97")
-    parser.add_argument("--bin", type=Path, default="build/release/bin")
-    given = parser.parse_args()
-    cases = [all_ways_in_give_the_saved_rows, all_ways_in_name_the_line_of_a_bad_row, every_export_reads_back_equal,
-             every_export_reads_back_equal] * given.rounds
-    cases += [formulas_are_escaped_for_the_client] + [a_large_file_is_split_among_tasks_and_exported_by_them] * given.large
-    failed = 0
-    with LocalCluster("--ingest", nodes=1, subnet=given.subnet, binaries=given.bin) as cluster:
-        cluster.env = {"XDG_STATE_HOME": str(cluster.scratch / "state")}
-        site = Site(cluster, seeded_random("text files"), given.large)
-        for case in cases:
-            try:
-                case(site)
-            except AssertionError:
-                failed += 1
-                print(f"FAILED: {case.__name__}\n{traceback.format_exc(limit=0)}", flush=True)
-    print(f"{len(cases) - failed} passed, {failed} failed")
-    return 1 if failed else 0
-
-
-if __name__ == "__main__":
-    sys.exit(main())

@@ -1,17 +1,17 @@
-"""Which way queries take through a gateway, and that it shows, can be stopped, and survives lost tasks; see ./on_cluster."""
-import argparse
+"""Which way queries take through a gateway, and that it shows, can be stopped, and survives lost tasks."""
 import contextlib
 import hashlib
 import os
 import pathlib
-import re
 import signal
-import subprocess
 import threading
 import time
+from collections.abc import Iterator
 
 import psycopg
+import pytest
 from local_cluster import LocalCluster, set_flags
+from sql_servers import USER
 from waiting import wait_until
 
 # As many pairs as keep the tasks of a small cluster at work for some seconds.
@@ -21,8 +21,34 @@ STOPPED = "57014"
 SETTINGS = {"sql.interactive_bytes": "1m", "sql.worker_memory": "256m", "mapreduce.queues": "reports:weight=1"}
 
 
-def connect(made: LocalCluster, user: str = "") -> psycopg.Connection:
-    return psycopg.connect(host=f"{made.subnet}.254", user=user or os.environ.get("USER", "root"), dbname="tusk", autocommit=True)
+def connect(made: LocalCluster, schema: str, user: str = USER) -> psycopg.Connection:
+    return psycopg.connect(host=f"{made.subnet}.254", user=user, dbname="tusk", autocommit=True, options=f"-c search_path={schema},public")
+
+
+@pytest.fixture(scope="module")
+def made() -> Iterator[LocalCluster]:
+    """A cluster with the tables `small` and `large`, which the tests only read."""
+    with LocalCluster(*set_flags(SETTINGS), nodes=2) as cluster:
+        with connect(cluster, "public") as session:
+            session.execute("CREATE TABLE small AS SELECT i AS id FROM generate_series(1, 10) AS g(i)")
+            # More than each task reads whole.
+            session.execute("CREATE TABLE large AS SELECT i AS id, i % 997 AS k, md5(i::text) AS t FROM generate_series(1, 600000) AS g(i)")
+            session.execute("SET tusk.mode = interactive")
+            session.execute("INSERT INTO large SELECT id + 600000, k, md5(t) FROM large")
+        yield cluster
+        cluster.stop()
+
+
+@pytest.fixture
+def schema(request: pytest.FixtureRequest) -> str:
+    return request.node.name.removeprefix("test_")
+
+
+@pytest.fixture
+def session(made: LocalCluster, schema: str) -> Iterator[psycopg.Connection]:
+    with connect(made, schema) as connection:
+        connection.execute(f"CREATE SCHEMA {schema}".encode())
+        yield connection
 
 
 def job_processes(made: LocalCluster, node: str) -> dict[int, int]:
@@ -59,7 +85,8 @@ def plan(session: psycopg.Connection, query: str) -> list[str]:
     return [row[0] for row in session.execute(f"EXPLAIN {query}".encode()).fetchall()]
 
 
-def large_tables_go_to_the_cluster(made: LocalCluster, session: psycopg.Connection) -> None:
+@pytest.mark.ci
+def test_large_tables_go_to_the_cluster(made: LocalCluster, session: psycopg.Connection) -> None:
     small, large = "SELECT count(*) FROM small", "SELECT k, count(*), sum(id) FROM large GROUP BY k ORDER BY k"
     assert plan(session, small)[-1] == "Mode: interactive", plan(session, small)
     shown = plan(session, large)
@@ -76,7 +103,8 @@ def large_tables_go_to_the_cluster(made: LocalCluster, session: psycopg.Connecti
     assert jobs(made) == before + 2, "EXPLAIN ANALYZE runs the query in its way"
 
 
-def stages_have_the_types_and_the_time_of_their_session(made: LocalCluster, session: psycopg.Connection) -> None:
+@pytest.mark.ci
+def test_stages_have_the_types_and_the_time_of_their_session(made: LocalCluster, session: psycopg.Connection) -> None:
     notices: list[str | None] = []
     session.add_notice_handler(lambda notice: notices.append(notice.message_primary))
     session.execute("SET timezone = 'America/St_Johns'; SET IntervalStyle = iso_8601")
@@ -103,7 +131,8 @@ def stages_have_the_types_and_the_time_of_their_session(made: LocalCluster, sess
     assert len(notices) == 1 and "rounded" in str(notices[0]), notices
 
 
-def rewrites_run_as_jobs(made: LocalCluster, session: psycopg.Connection) -> None:
+@pytest.mark.ci
+def test_rewrites_run_as_jobs(made: LocalCluster, session: psycopg.Connection) -> None:
     session.execute("CREATE TABLE rewritten (id int, k int, t text) PARTITION BY LIST (k) WITH (autovacuum_enabled = false)")
     for part in range(4):
         session.execute(f"INSERT INTO rewritten SELECT id, id % 5, t FROM large WHERE id % 4 = {part}".encode())
@@ -124,7 +153,8 @@ def jobs(made: LocalCluster, having: str = '"id"') -> int:
     return made.tusk("job", "list", "--all", "--json").count(having)
 
 
-def stages_wait_in_the_queue_of_their_session(made: LocalCluster, session: psycopg.Connection) -> None:
+@pytest.mark.ci
+def test_stages_wait_in_the_queue_of_their_session(made: LocalCluster, session: psycopg.Connection) -> None:
     session.execute("SET tusk.queue = reports")
     session.execute("SELECT sum(id) FROM large")
     assert jobs(made, '"reports"') == 1
@@ -136,7 +166,8 @@ def stages_wait_in_the_queue_of_their_session(made: LocalCluster, session: psyco
         assert "reports" in str(refused), refused
 
 
-def tables_are_filled_by_tasks(made: LocalCluster, session: psycopg.Connection) -> None:
+@pytest.mark.ci
+def test_tables_are_filled_by_tasks(made: LocalCluster, session: psycopg.Connection) -> None:
     before = jobs(made)
     session.execute("CREATE TABLE copied AS SELECT * FROM large")
     assert jobs(made) == before + 1
@@ -155,7 +186,8 @@ def tables_are_filled_by_tasks(made: LocalCluster, session: psycopg.Connection) 
     assert session.execute("SELECT k, count(*) FROM checked GROUP BY k ORDER BY k").fetchall() == expected
 
 
-def what_has_no_room_goes_on_as_stages(made: LocalCluster, session: psycopg.Connection) -> None:
+@pytest.mark.ci
+def test_what_has_no_room_goes_on_as_stages(made: LocalCluster, session: psycopg.Connection) -> None:
     # Lists do not go through files; a task has more memory than this gateway's workers.
     query = "SELECT count(*), max(length(texts)) FROM (SELECT i % 5 AS k, string_agg(repeat('x', 100), ',') AS texts FROM small, generate_series(1, 150000) AS g(i) GROUP BY 1) AS q"
     before = jobs(made)
@@ -164,7 +196,7 @@ def what_has_no_room_goes_on_as_stages(made: LocalCluster, session: psycopg.Conn
     assert rows == [(5, 101 * 10 * 30000 - 1)], rows
 
 
-def a_stage_without_room_is_divided_further(_: LocalCluster, session: psycopg.Connection) -> None:
+def test_a_stage_without_room_is_divided_further(session: psycopg.Connection) -> None:
     notices: list[str] = []
     session.add_notice_handler(lambda notice: notices.append(str(notice.message_primary)))
     # Each of two tasks would hold 580 MB of lists.
@@ -179,7 +211,8 @@ def a_stage_without_room_is_divided_further(_: LocalCluster, session: psycopg.Co
     assert not [notice for notice in notices if "one worker" in notice], notices
 
 
-def setseed_repeats_the_draws_of_a_job(made: LocalCluster, session: psycopg.Connection) -> None:
+@pytest.mark.ci
+def test_setseed_repeats_the_draws_of_a_job(made: LocalCluster, session: psycopg.Connection) -> None:
     def draw(seed: float) -> object:
         with session.transaction():
             session.execute("SELECT setseed(%s)", (seed,))
@@ -190,7 +223,8 @@ def setseed_repeats_the_draws_of_a_job(made: LocalCluster, session: psycopg.Conn
     assert jobs(made) == before + 3
 
 
-def progress_is_shown_and_a_cancel_heard(made: LocalCluster, session: psycopg.Connection) -> None:
+@pytest.mark.ci
+def test_progress_is_shown_and_a_cancel_heard(made: LocalCluster, schema: str, session: psycopg.Connection) -> None:
     failure: list[psycopg.Error] = []
 
     def ask() -> None:
@@ -201,7 +235,7 @@ def progress_is_shown_and_a_cancel_heard(made: LocalCluster, session: psycopg.Co
 
     asking = threading.Thread(target=ask)
     asking.start()
-    with connect(made) as other:
+    with connect(made, schema) as other:
         process = session.info.backend_pid
         wait_until(lambda: (other.execute("SELECT progress FROM pg_stat_activity WHERE pid = %s", (process,)).fetchone() or (0,))[0] > 0, "progress", interval=0.05)
         begun = time.monotonic()
@@ -211,7 +245,8 @@ def progress_is_shown_and_a_cancel_heard(made: LocalCluster, session: psycopg.Co
     assert failure and failure[0].sqlstate == STOPPED, failure
 
 
-def lost_tasks_run_again(made: LocalCluster, session: psycopg.Connection) -> None:
+def test_lost_tasks_run_again(made: LocalCluster, session: psycopg.Connection, request: pytest.FixtureRequest) -> None:
+    request.addfinalizer(lambda: made.restart("down"))
     expected, succeeded = session.execute(LONG).fetchall(), jobs(made, '"SUCCEEDED"')
     for victim in ("task", "TaskTracker"):
         rows: list[object] = []
@@ -227,7 +262,8 @@ def lost_tasks_run_again(made: LocalCluster, session: psycopg.Connection) -> Non
     assert jobs(made, '"SUCCEEDED"') == succeeded + 2, "a job has failed, and the gateway's worker has answered"
 
 
-def task_hosts_serve_further_queries_of_their_user(made: LocalCluster, session: psycopg.Connection) -> None:
+@pytest.mark.ci
+def test_task_hosts_serve_further_queries_of_their_user(made: LocalCluster, schema: str, session: psycopg.Connection) -> None:
     def hosts_after_a_query(connection: psycopg.Connection) -> set[int]:
         before = jobs(made, '"SUCCEEDED"')
         assert connection.execute("SELECT count(*), sum(id) FROM large").fetchone() == (1_200_000, 1_200_000 * 1_200_001 // 2)
@@ -243,11 +279,12 @@ def task_hosts_serve_further_queries_of_their_user(made: LocalCluster, session: 
         hosts, earlier = hosts_after_a_query(session), hosts
         assert earlier <= hosts and len(hosts) <= made.nodes, (earlier, hosts)
     session.execute("GRANT SELECT ON large TO ann")
-    with connect(made, "ann") as other:
+    with connect(made, schema, "ann") as other:
         assert hosts_after_a_query(other) > hosts, "another user's job must get hosts of its own"
 
 
-def many_scans_fit_into_a_worker(_: LocalCluster, session: psycopg.Connection) -> None:
+@pytest.mark.ci
+def test_many_scans_fit_into_a_worker(session: psycopg.Connection) -> None:
     # The number of rows is a prime, so each column is a permutation of the row numbers.
     rows, scans, columns = 1_000_003, 10, [f"c{i}" for i in range(20)]
     values = ", ".join(f"(i::bigint * {7919 * (n + 1)} % {rows})::float8 AS {name}" for n, name in enumerate(columns))
@@ -258,7 +295,8 @@ def many_scans_fit_into_a_worker(_: LocalCluster, session: psycopg.Connection) -
     assert total == (scans * len(columns) * rows * (rows - 1) // 2,), total
 
 
-def single_inserts_store_files_of_any_size(_: LocalCluster, session: psycopg.Connection) -> None:
+@pytest.mark.ci
+def test_single_inserts_store_files_of_any_size(session: psycopg.Connection) -> None:
     # A file of up to 64 KiB is stored concurrently with its log entry.
     session.execute("CREATE TABLE sized (n int PRIMARY KEY, b bytea) WITH (enforce_keys = true)")
     rows = [(n, hashlib.shake_128(str(n).encode()).digest(n)) for n in (0, 1, *range(63_000, 66_000, 250), 3_000_000)]
@@ -272,10 +310,11 @@ def single_inserts_store_files_of_any_size(_: LocalCluster, session: psycopg.Con
     assert session.execute("SELECT n, b FROM sized ORDER BY n").fetchall() == rows
 
 
-def an_insert_whose_file_is_refused_commits_nothing(made: LocalCluster, session: psycopg.Connection) -> None:
+@pytest.mark.ci
+def test_an_insert_whose_file_is_refused_commits_nothing(made: LocalCluster, schema: str, session: psycopg.Connection) -> None:
     session.execute("CREATE TABLE refusing (n int); GRANT INSERT ON refusing TO ann")
-    folder = f"{WAREHOUSE}/public/refusing"
-    with connect(made, "ann") as writer:
+    folder = f"{WAREHOUSE}/{schema}/refusing"
+    with connect(made, schema, "ann") as writer:
         writer.execute("INSERT INTO refusing VALUES (1)")
         # This leaves room for either the data file or the log entry.
         names = len(made.tusk("dfs", "-ls", "-R", "-C", folder).split()) + 1
@@ -289,7 +328,8 @@ def an_insert_whose_file_is_refused_commits_nothing(made: LocalCluster, session:
     assert session.execute("SELECT n FROM refusing ORDER BY n").fetchall() == [(1,), (3,)]
 
 
-def a_schema_that_cannot_be_listed_is_not_taken_for_empty(made: LocalCluster, session: psycopg.Connection) -> None:
+@pytest.mark.ci
+def test_a_schema_that_cannot_be_listed_is_not_taken_for_empty(made: LocalCluster, session: psycopg.Connection) -> None:
     session.execute("CREATE SCHEMA kept; CREATE TABLE kept.t AS SELECT 1 AS n; CREATE SEQUENCE kept.numbers")
     made.tusk("dfs", "-touch", "-t", "20200101:000000", *made.tusk("dfs", "-ls", "-C", "-d", f"{WAREHOUSE}/.sequence-*").split())
     made.tusk("dfs", "-put", "-", f"{WAREHOUSE}/kept/stray", stdin="no definition of a view")
@@ -304,58 +344,14 @@ def a_schema_that_cannot_be_listed_is_not_taken_for_empty(made: LocalCluster, se
     session.execute("DROP SCHEMA kept CASCADE")
 
 
-def a_table_that_is_dropped_under_a_writer_stays_away(made: LocalCluster, session: psycopg.Connection) -> None:
+@pytest.mark.ci
+def test_a_table_that_is_dropped_under_a_writer_stays_away(made: LocalCluster, schema: str, session: psycopg.Connection) -> None:
     for partitions in ("PARTITION BY LIST (k)", ""):
         session.execute(f"CREATE TABLE gone (n int, k int) {partitions}".encode())
         try:
-            with session.cursor().copy("COPY gone FROM STDIN") as rows, connect(made) as other:
+            with session.cursor().copy("COPY gone FROM STDIN") as rows, connect(made, schema) as other:
                 other.execute("DROP TABLE gone")
                 rows.write_row((1, 2))
             raise AssertionError("the rows were taken")
         except psycopg.errors.SerializationFailure:
-            assert f"{WAREHOUSE}/public/gone" not in made.tusk("dfs", "-ls", "-C", f"{WAREHOUSE}/public").split(), partitions
-
-
-CASES = [large_tables_go_to_the_cluster, stages_have_the_types_and_the_time_of_their_session, stages_wait_in_the_queue_of_their_session,
-         tables_are_filled_by_tasks, what_has_no_room_goes_on_as_stages, task_hosts_serve_further_queries_of_their_user,
-         many_scans_fit_into_a_worker, single_inserts_store_files_of_any_size, an_insert_whose_file_is_refused_commits_nothing,
-         a_stage_without_room_is_divided_further, setseed_repeats_the_draws_of_a_job,
-         rewrites_run_as_jobs, progress_is_shown_and_a_cancel_heard, lost_tasks_run_again, a_schema_that_cannot_be_listed_is_not_taken_for_empty,
-         a_table_that_is_dropped_under_a_writer_stays_away]  # fmt: skip
-
-
-def main() -> int:
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--subnet", default="127.0.80")
-    parser.add_argument("--only", default="", help="cases whose name matches this regular expression")
-    given = parser.parse_args()
-    passed = failed = 0
-    with LocalCluster(*set_flags(SETTINGS), nodes=2, subnet=given.subnet) as made:
-        with connect(made) as session:
-            session.execute("CREATE TABLE small AS SELECT i AS id FROM generate_series(1, 10) AS g(i)")
-            # More than each task reads whole.
-            session.execute("CREATE TABLE large AS SELECT i AS id, i % 997 AS k, md5(i::text) AS t FROM generate_series(1, 600000) AS g(i)")
-            session.execute("SET tusk.mode = interactive")
-            session.execute("INSERT INTO large SELECT id + 600000, k, md5(t) FROM large")
-        for case in CASES:
-            if not re.search(given.only, case.__name__):
-                continue
-            begun = time.monotonic()
-            try:
-                with connect(made) as session:
-                    case(made, session)
-                passed += 1
-                outcome = "passed"
-            except (AssertionError, psycopg.Error, subprocess.SubprocessError) as error:
-                failed += 1
-                outcome = f"FAILED: {error!r}"
-            print(f"{case.__name__.replace('_', ' ')}: {outcome}, {time.monotonic() - begun:.1f} s", flush=True)
-        if failed:
-            made.print_logs()
-        made.stop()
-    print(f"{passed} passed, {failed} failed")
-    return 1 if failed or not passed else 0
-
-
-if __name__ == "__main__":
-    raise SystemExit(main())
+            assert f"{WAREHOUSE}/{schema}/gone" not in made.tusk("dfs", "-ls", "-C", f"{WAREHOUSE}/{schema}").split(), partitions

@@ -1,15 +1,19 @@
-"""Runs files of records against a server; see ../run_logic."""
-import argparse
-import sys
-import time
+"""Runs the files of this directory on the SQL gateway. What they expect is what PostgreSQL 15 answers.
+
+TUSK_TEST_ANSWERS=check runs them on PostgreSQL instead. With TUSK_TEST_ANSWERS=write, its answers replace those in the files, and `query` and
+`statement` alone get their types and outcome. TUSK_TEST_AGAINST=HOST:PORT uses a server that is running.
+"""
+import os
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-import records
-from records import Record
-from servers import OTHERS, USER, Answer, Client, Server, gateway, postgres
+import pytest
+import statement_records as records
+from sql_servers import OTHERS, USER, Answer, Client, Server, postgres
+from statement_records import Record
 
-FOLDER = Path(__file__).resolve().parents[1] / "statements"
+ANSWERS = os.environ.get("TUSK_TEST_ANSWERS", "")
+pytestmark = [pytest.mark.ci, pytest.mark.cluster(nodes=1)]
 
 
 class File:
@@ -30,8 +34,7 @@ class File:
             self.connections[name].ask(f"SET search_path = {self.schema}, public")
         return self.connections[name]
 
-    def run(self, write: bool) -> None:
-        begun = time.monotonic()
+    def run(self, write: bool) -> "File":
         for sql in (f"DROP SCHEMA IF EXISTS {self.schema} CASCADE", f"CREATE SCHEMA {self.schema}"):
             self.client("").ask(sql)
         all_records = records.read(self.path)
@@ -53,7 +56,7 @@ class File:
             connection.close()
         if write:
             self.path.write_text("\n\n".join("\n".join(record.lines()) for record in all_records) + "\n")
-        print(f"{self.path.name}: {self.passed} passed, {len(self.failures)} failed, {time.monotonic() - begun:.1f} s", flush=True)
+        return self
 
     def take(self, record: Record, answer: Answer) -> None:
         """Makes the answer the expected one."""
@@ -97,34 +100,32 @@ class File:
         return f"found {' | '.join(found)[:400]}, not {' | '.join(record.expected)[:400]}"
 
 
-def main() -> int:
-    parser = argparse.ArgumentParser()
-    parser.add_argument("files", nargs="*", type=Path)
-    parser.add_argument("--postgres", action="store_true")
-    parser.add_argument("--write", action="store_true")
-    parser.add_argument("--subnet", default="127.0.15")
-    parser.add_argument("--against", help="HOST:PORT of a server that runs")
-    options = parser.parse_args()
-    if options.write and not options.postgres:
-        parser.error("what is expected comes from PostgreSQL: add --postgres")
-    files = [File(path, Server("", "", 0)) for path in options.files or sorted(FOLDER.glob("*.test"))]
-
-    def run(server: Server) -> None:
-        for file in files:
-            file.server = server
-        with ThreadPoolExecutor(4) as pool:
-            list(pool.map(lambda file: file.run(options.write), files))
-
-    if options.against:
-        host, port = options.against.rsplit(":", 1)
-        run(Server("postgresql" if options.postgres else "tusk", host, int(port)))
+@pytest.fixture(scope="module")
+def server(request):
+    assert ANSWERS in ("", "check", "write"), "TUSK_TEST_ANSWERS must be check or write"
+    if against := os.environ.get("TUSK_TEST_AGAINST"):
+        host, port = against.rsplit(":", 1)
+        yield Server("postgresql" if ANSWERS else "tusk", host, int(port))
+    elif ANSWERS:
+        with postgres() as peer:
+            yield peer
     else:
-        with (postgres if options.postgres else gateway)(options.subnet) as server:
-            run(server)
-    failures = [failure for file in files for failure in file.failures]
-    passed = sum(file.passed for file in files)
-    print("".join(f"FAILED: {failure}\n" for failure in failures) + f"{passed} passed, {len(failures)} failed")
-    return 1 if failures or not passed else 0
+        yield Server("tusk", *request.getfixturevalue("cluster").sql_address())
 
 
-sys.exit(main())
+@pytest.fixture(scope="module")
+def runs(request, server):
+    """Runs the selected files, four at a time."""
+    paths = [item.callspec.params["path"] for item in request.session.items if item.path == request.path]
+    pool = ThreadPoolExecutor(4)
+    yield {path: pool.submit(File(path, server).run, ANSWERS == "write") for path in paths}
+    pool.shutdown(cancel_futures=True)
+
+
+@pytest.mark.parametrize("path", sorted(Path(__file__).parent.glob("*.test")), ids=lambda path: path.name)
+def test_file(path, runs):
+    file = runs[path].result()
+    print(f"{file.passed} records passed")
+    if file.failures:
+        pytest.fail("\n".join(file.failures), pytrace=False)
+    assert file.passed or file.server.name == "postgresql", "no record has run"

@@ -1,16 +1,24 @@
-"""Runs specifications of PostgreSQL's isolation suite by the rules of interleavings.py; see ../isolation."""
+"""Runs specifications of PostgreSQL's isolation suite on Tusk and PostgreSQL 15, by the rules of interleavings.py.
 
-import argparse
+TUSK_TEST_ISOLATION_SUITE names src/test/isolation of PostgreSQL 15's sources, which Debian has as the source package postgresql-15.
+TUSK_TEST_PERMUTATIONS is the most that are run of each specification.
+"""
+
+import os
 import random
 import re
-import sys
 from collections import Counter
 from contextlib import ExitStack, closing
 from pathlib import Path
 
-from interleavings import Scenario, Step
+import pytest
+from interleavings import NEEDLESS_CONFLICTS, Scenario, Step
 from outcomes import MismatchError, prepare
-from server_options import add_server_options, open_servers
+from sql_servers import Server, postgres
+
+SUITE = os.environ.get("TUSK_TEST_ISOLATION_SUITE", "")
+PERMUTATIONS = int(os.environ.get("TUSK_TEST_PERMUTATIONS", "20"))
+pytestmark = [pytest.mark.cluster(nodes=1), pytest.mark.skipif(not SUITE, reason="TUSK_TEST_ISOLATION_SUITE is not set")]
 
 # The others need triggers, PL/pgSQL, system columns, row locks, enforced foreign keys or sequences that roll back, change attached
 # partitions, or test PostgreSQL's indexes, plans and maintenance.
@@ -60,42 +68,27 @@ class Specification:
         return [Step(session, position, sql) for position, (session, sql) in enumerate([*first, *map(self.steps.__getitem__, permutation), *last])]
 
 
-def main() -> int:
-    parser = argparse.ArgumentParser()
-    parser.add_argument("directory", type=Path)
-    parser.add_argument("names", nargs="*", default=APPLICABLE.split())
-    parser.add_argument("--permutations", type=int, default=20, help="at most, for each specification")
-    parser.add_argument("--seed", type=int, default=1)
-    add_server_options(parser, "127.0.163")
-    options = parser.parse_args()
-    rng = random.Random(options.seed)
-    notes: Counter[str] = Counter()
-    failed = 0
-    with ExitStack() as stack:
-        servers = open_servers(options, stack)
-        for name in options.names:
-            specification = Specification((options.directory / f"specs/{name}.spec").read_text())
-            permutations = specification.permutations or [specification.random_permutation(rng) for _ in range(options.permutations)]
-            log: list[str] = []
-            with ExitStack() as sessions:
-                tusk, postgres = ([sessions.enter_context(closing(server.connect())) for _ in specification.sessions] for server in servers)
-                try:
-                    for client in tusk + postgres:
-                        prepare(client, "SET tusk.enforce_keys = on; SET lock_timeout = '10ms'; SET statement_timeout = '20s'")
-                    (_, tables), = Scenario(specification.setup, ()).replay(postgres, [Step(0, 0, LIST_TABLES)])
-                    scenario = Scenario(specification.setup, [str(row[0]) for row in tables.rows])
-                    for permutation in rng.sample(permutations, min(len(permutations), options.permutations)):
-                        log.clear()
-                        scenario.compare(specification.schedule(permutation), tusk, postgres, log, notes)
-                        notes["permutations"] += 1
-                    print(f"passed: {name}", flush=True)
-                except MismatchError as mismatch:
-                    failed += 1
-                    print(f"FAILED: {name}: {mismatch}", *(f"    {sql}" for sql in log), sep="\n", flush=True)
-    for note, count in notes.most_common():
-        print(f"{count} x {note}")
-    print(f"{len(options.names) - failed} passed, {failed} failed")
-    return 1 if failed else 0
+@pytest.fixture(scope="module")
+def servers(cluster):
+    with postgres() as peer:
+        yield Server("tusk", *cluster.sql_address()), peer
 
 
-sys.exit(main())
+@pytest.mark.parametrize("name", APPLICABLE.split())
+def test_specification(name, servers, rng):
+    specification = Specification(Path(SUITE, f"specs/{name}.spec").read_text())
+    permutations = specification.permutations or [specification.random_permutation(rng) for _ in range(PERMUTATIONS)]
+    notes = Counter()
+    with ExitStack() as sessions:
+        tusk, peer = ([sessions.enter_context(closing(server.connect())) for _ in specification.sessions] for server in servers)
+        for client in tusk + peer:
+            prepare(client, "SET tusk.enforce_keys = on; SET lock_timeout = '10ms'; SET statement_timeout = '20s'")
+        (_, tables), = Scenario(specification.setup, ()).replay(peer, [Step(0, 0, LIST_TABLES)])
+        scenario = Scenario(specification.setup, [str(row[0]) for row in tables.rows])
+        for permutation in rng.sample(permutations, min(len(permutations), PERMUTATIONS)):
+            log = []
+            try:
+                scenario.compare(specification.schedule(permutation), tusk, peer, log, notes)
+            except MismatchError as mismatch:
+                pytest.fail("\n    ".join([str(mismatch), *log]), pytrace=False)
+    print(notes[NEEDLESS_CONFLICTS], NEEDLESS_CONFLICTS)

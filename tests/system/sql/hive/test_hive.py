@@ -1,14 +1,15 @@
 """What a recorded answer cannot show: the clients, local files, plain sessions, and that a failed statement loses nothing."""
 import subprocess
-import tempfile
-from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
 
 import psycopg
+import pytest
 from local_cluster import LocalCluster
-from servers import USER
+from sql_servers import USER
+
+pytestmark = pytest.mark.cluster(nodes=1)
 
 # The function fails for the last of the rows in `numbers`.
 FAILING = "regexp_extract('a', '(a)', if(n = 3, 9, 1))"
@@ -19,7 +20,6 @@ class Hive:
     """A database of its own, a directory in the DFS that scripts call ${dir}, and a local directory."""
 
     cluster: LocalCluster
-    binaries: Path
     name: str
     local: Path
 
@@ -59,17 +59,18 @@ def error_of(connection: psycopg.Connection[tuple[object, ...]], statement: str)
     raise AssertionError(f"accepted: {statement}")
 
 
-def run(check: Callable[[Hive], None], cluster: LocalCluster, binaries: Path) -> None:
-    cluster.tusk("hive", "-S", "-e", f"CREATE DATABASE {check.__name__}; CREATE VIEW {check.__name__}.numbers AS SELECT explode(array(1, 2, 3)) n")
-    with tempfile.TemporaryDirectory() as local:
-        check(Hive(cluster, binaries, check.__name__, Path(local)))
+@pytest.fixture
+def hive(cluster: LocalCluster, request: pytest.FixtureRequest, tmp_path: Path) -> Hive:
+    name = request.node.name.removeprefix("test_")
+    cluster.tusk("hive", "-S", "-e", f"CREATE DATABASE {name}; CREATE VIEW {name}.numbers AS SELECT explode(array(1, 2, 3)) n")
+    return Hive(cluster, name, tmp_path)
 
 
-def null_in_a_struct_is_the_smallest_value(hive: Hive) -> None:
+def test_null_in_a_struct_is_the_smallest_value(hive: Hive) -> None:
     assert hive("SELECT max(struct(nullif(n, 3), n)).col2, min(struct(nullif(n, 3), n)).col2 FROM numbers") == ["2 3"]
 
 
-def samples_take_buckets_rows_or_a_share(hive: Hive) -> None:
+def test_samples_take_buckets_rows_or_a_share(hive: Hive) -> None:
     hive("CREATE TABLE t (n int) CLUSTERED BY (n) INTO 2 BUCKETS; INSERT INTO t SELECT n FROM numbers")
     samples = ("BUCKET 2 OUT OF 2", "BUCKET 1 OUT OF 3 ON s.n", "BUCKET 1 OUT OF 1 ON rand()", "100 PERCENT", "0.0 PERCENT")
     assert hive(";".join(f"SELECT sum(s.n) FROM t TABLESAMPLE ({sample}) s" for sample in samples)) == ["4", "3", "6", "6", "NULL"]
@@ -77,7 +78,7 @@ def samples_take_buckets_rows_or_a_share(hive: Hive) -> None:
     hive.refuses("SELECT * FROM numbers TABLESAMPLE (BUCKET 1 OUT OF 2)", "needs ON")
 
 
-def random_values_are_never_drawn_twice(hive: Hive) -> None:
+def test_random_values_are_never_drawn_twice(hive: Hive) -> None:
     hive("CREATE TABLE train (n int); CREATE TABLE test (n int)")
     split = "INSERT INTO train SELECT n WHERE r < 0.5 INSERT INTO test SELECT n WHERE r >= 0.5"
     hive.refuses(f"FROM (SELECT n, rand() r FROM numbers) x {split}", "several INSERT clauses")
@@ -89,7 +90,7 @@ def random_values_are_never_drawn_twice(hive: Hive) -> None:
     assert hive(f"SELECT count(CASE k WHEN 0 THEN 'a' WHEN 1 THEN 'b' END) FROM ({drawn}) x") == ["81"]
 
 
-def macros_convert_their_arguments_and_end_with_the_session(hive: Hive) -> None:
+def test_macros_convert_their_arguments_and_end_with_the_session(hive: Hive) -> None:
     macros = "CREATE TEMPORARY MACRO two() 2; CREATE TEMPORARY MACRO scaled(n double, s string) concat(n * two(), s); DROP TEMPORARY MACRO two"
     assert hive(f"{macros}; SELECT scaled(n + 1, n) FROM numbers ORDER BY n") == ["4.01", "6.02", "8.03"]
     hive.refuses(f"{macros}; SELECT two()", "function two")
@@ -97,7 +98,7 @@ def macros_convert_their_arguments_and_end_with_the_session(hive: Hive) -> None:
     hive.refuses("CREATE TEMPORARY MACRO m(a int) n", 'column "n"')
 
 
-def partitions_are_renamed(hive: Hive) -> None:
+def test_partitions_are_renamed(hive: Hive) -> None:
     for table, kind, location in (("managed", "", ""), ("outside", "EXTERNAL", "LOCATION '${dir}/t'")):
         hive(f"CREATE {kind} TABLE {table} (n int) PARTITIONED BY (a string, b int) {location}; INSERT INTO {table} PARTITION (a = 'x', b) SELECT n, n FROM numbers")
         rename = f"ALTER TABLE {table} PARTITION (a = 'x', b = 1) RENAME TO PARTITION "
@@ -106,7 +107,7 @@ def partitions_are_renamed(hive: Hive) -> None:
         hive.refuses(rename + "(a = 'z', b = 2)", "does not exist")
 
 
-def lines_come_from_patterns_and_sequence_files(hive: Hive) -> None:
+def test_lines_come_from_patterns_and_sequence_files(hive: Hive) -> None:
     hive.put("log/a", '"1",a 1\r\nb\nc 3 and more\n 4')
     serde = "ROW FORMAT SERDE 'org.apache.hadoop.hive.serde2.RegexSerDe' WITH SERDEPROPERTIES ('input.regex' = '([^ ]*)(?: ([0-9]+))?') LOCATION '${dir}/log'"
     assert hive(f"CREATE EXTERNAL TABLE log (s string, n int) {serde}; SELECT * FROM log") == ['"1",a 1', "b NULL", "NULL NULL", " 4"]
@@ -120,7 +121,7 @@ def lines_come_from_patterns_and_sequence_files(hive: Hive) -> None:
     hive.refuses("INSERT INTO seq SELECT * FROM seq", "writing SEQUENCEFILE")
 
 
-def scripts_have_variables_and_commands(hive: Hive) -> None:
+def test_scripts_have_variables_and_commands(hive: Hive) -> None:
     (hive.local / "inner.hql").write_text("-- a comment; with a semicolon\nSET hivevar:c=${a}${hiveconf:b};\r\nSELECT ';' -- why;\n;")
     script = "source ${local}/inner.hql; SET hive.cli.print.header=true; SELECT ${hivevar:c} AS c; SET b; !echo shell;\nquit; SELECT 0"
     assert hive(script, "--hivevar", "a=1", "-hiveconf", "b=2") == [";", "c", "12", "b=2", "shell"]
@@ -135,8 +136,8 @@ def scripts_have_variables_and_commands(hive: Hive) -> None:
     assert (stopped.returncode, stopped.stdout, forced.returncode, forced.stdout) == (2, "1\n", 2, "1\n2\n")
 
 
-def hive_and_beeline_are_programs(hive: Hive) -> None:
-    programs = hive.binaries.resolve().parent / "lib/tusk/hadoop/bin"
+def test_hive_and_beeline_are_programs(hive: Hive) -> None:
+    programs = hive.cluster.binaries.parent / "lib/tusk/hadoop/bin"
     query = "SELECT n, if(n = 1, 'a,b', NULL) AS s FROM numbers WHERE n < ${most} ORDER BY n"
     url = f"jdbc:hive2:///{hive.name};auth=noSasl?hive.default.nulls.last=true#most=3"
     beeline = (programs / "beeline", "-u", url, "-n", USER, "--silent=true", "-e", query)
@@ -148,7 +149,8 @@ def hive_and_beeline_are_programs(hive: Hive) -> None:
     assert (result.returncode, result.stdout) == (2, "1\ta,b\n") and "a.hql:3:" in result.stderr, result
 
 
-def failed_overwrite_changes_nothing(hive: Hive) -> None:
+@pytest.mark.ci
+def test_failed_overwrite_changes_nothing(hive: Hive) -> None:
     hive("""CREATE TABLE managed (s STRING) PARTITIONED BY (p INT) STORED AS ORC;
             CREATE EXTERNAL TABLE parts (s STRING) PARTITIONED BY (p INT) STORED AS PARQUET LOCATION '${dir}/parts';
             CREATE TABLE other (s STRING, p INT);
@@ -171,7 +173,8 @@ def failed_overwrite_changes_nothing(hive: Hive) -> None:
     assert len(hive.paths()) == len(paths)
 
 
-def overwrite_replaces_only_its_partitions(hive: Hive) -> None:
+@pytest.mark.ci
+def test_overwrite_replaces_only_its_partitions(hive: Hive) -> None:
     hive.put("t/m=05/d=x/old", "1\n")
     hive.put("t/m=5/d=x/old", "2\n")
     hive.put("t/m=5/d=y/old", "3\n")
@@ -192,7 +195,7 @@ def overwrite_replaces_only_its_partitions(hive: Hive) -> None:
     assert hive.cat("t/stray") == "9\n"
 
 
-def others_files_are_kept(hive: Hive) -> None:
+def test_others_files_are_kept(hive: Hive) -> None:
     hive.put("tree/sub/a", "1\n")
     hive.put("own/a", "1\n")
     hive("CREATE TABLE managed AS SELECT 1 n")
@@ -213,7 +216,7 @@ def others_files_are_kept(hive: Hive) -> None:
     assert hive.paths() == ["tree", "tree/sub", "tree/sub/a"]
 
 
-def load_moves_its_files(hive: Hive) -> None:
+def test_load_moves_its_files(hive: Hive) -> None:
     for name in ("a", "b", "c"):
         hive.put(f"in/{name}.txt", f"{name},1\n")
     hive("""CREATE TABLE managed (s STRING) PARTITIONED BY (p INT) ROW FORMAT DELIMITED FIELDS TERMINATED BY ',';
@@ -229,7 +232,7 @@ def load_moves_its_files(hive: Hive) -> None:
     hive.refuses("LOAD DATA LOCAL INPATH '${local}/none' OVERWRITE INTO TABLE managed PARTITION (p = 1)", "no files")
 
 
-def local_directory_gets_the_result(hive: Hive) -> None:
+def test_local_directory_gets_the_result(hive: Hive) -> None:
     export = "INSERT OVERWRITE LOCAL DIRECTORY '${local}/out' ROW FORMAT DELIMITED FIELDS TERMINATED BY ',' SELECT "
     hive(export + "'old'; " + export + "n, array(n, NULL), NULL FROM numbers WHERE n = 1")
     hive.refuses(export + f"{FAILING} FROM numbers", "no group 9")
@@ -238,7 +241,7 @@ def local_directory_gets_the_result(hive: Hive) -> None:
     hive.refuses(export + "1", "notes.txt")
 
 
-def written_files_are_read_back(hive: Hive) -> None:
+def test_written_files_are_read_back(hive: Hive) -> None:
     columns = "(s STRING, t TIMESTAMP, d DECIMAL(4,2), y TINYINT, f FLOAT, m MAP<STRING,ARRAY<INT>>, r STRUCT<a:BOOLEAN,b:DATE>)"
     row = r"""'a,"b\\', '2024-03-01 10:00:00.5', 0.5, 7, 1e10, map('k', array(1, NULL)), named_struct('a', true, 'b', DATE '2024-03-01')"""
     shown = r"""a,"b\ 2024-03-01 10:00:00.5 0.50 7 1.0E10 {"k":[1,null]} {"a":true,"b":"2024-03-01"}"""
@@ -258,7 +261,7 @@ def written_files_are_read_back(hive: Hive) -> None:
     assert hive(csv + "; SELECT * FROM csv") == ['a,"b\\ 7']
 
 
-def avro_files_are_read_and_loaded(hive: Hive) -> None:
+def test_avro_files_are_read_and_loaded(hive: Hive) -> None:
     hive.connect().execute(f"COPY (SELECT 7 AS n, ARRAY['a'] AS l) TO 'dfs:///{hive.name}/t/p=01/a.avro' (FORMAT avro)")
     hive("CREATE EXTERNAL TABLE t (n BIGINT, l ARRAY<STRING>) PARTITIONED BY (p STRING) STORED AS AVRO LOCATION '${dir}/t'")
     assert hive("SELECT * FROM t") == ['7 ["a"] 01']
@@ -267,7 +270,7 @@ def avro_files_are_read_and_loaded(hive: Hive) -> None:
     assert hive(load + "; SELECT * FROM managed; SELECT * FROM t") == ['7 ["a"] x']
 
 
-def tables_and_views_change(hive: Hive) -> None:
+def test_tables_and_views_change(hive: Hive) -> None:
     hive("""CREATE TABLE t (a INT COMMENT 'first', v VARCHAR(2)) COMMENT 'about' PARTITIONED BY (p STRING) TBLPROPERTIES ('k' = 'v');
             INSERT INTO t PARTITION (p = 'x') VALUES (1, 'abc'); CREATE VIEW v AS SELECT a + 1 AS b, split(p, '') AS l FROM t;
             ALTER TABLE t ADD COLUMNS (c MAP<STRING,INT>); INSERT INTO t (a, p) VALUES (2, 'y')""")
@@ -285,7 +288,8 @@ def tables_and_views_change(hive: Hive) -> None:
     assert "Mode: interactive" in hive("EXPLAIN SELECT * FROM u")
 
 
-def plain_sessions_overwrite(hive: Hive) -> None:
+@pytest.mark.ci
+def test_plain_sessions_overwrite(hive: Hive) -> None:
     connection = hive.connect()
 
     def rows(table: str = "t") -> list[str]:
@@ -313,7 +317,7 @@ def plain_sessions_overwrite(hive: Hive) -> None:
     assert rows("files") == ["1 2026-01-01"]
 
 
-def plain_sessions_get_a_hint(hive: Hive) -> None:
+def test_plain_sessions_get_a_hint(hive: Hive) -> None:
     connection = hive.connect()
     for statement in ("CREATE EXTERNAL TABLE t (a int) STORED AS ORC", "CREATE TABLE t (a array<int>)", "SHOW PARTITIONS t",
                       "SELECT 1; MSCK REPAIR TABLE t", "USE shop", "LOAD DATA INPATH '/a' INTO TABLE t", "INSERT OVERWRITE DIRECTORY '/a' SELECT 1",
@@ -330,7 +334,7 @@ def plain_sessions_get_a_hint(hive: Hive) -> None:
     assert driver.execute("SELECT 7 / 2, to_regclass('undone')").fetchall() == [(3, None)]
 
 
-def concurrent_statements_lose_nothing(hive: Hive) -> None:
+def test_concurrent_statements_lose_nothing(hive: Hive) -> None:
     hive("""CREATE TABLE managed (n INT) PARTITIONED BY (p INT); CREATE EXTERNAL TABLE parts LIKE managed LOCATION '${dir}/parts';
             CREATE EXTERNAL TABLE flat (n INT) LOCATION '${dir}/flat'; CREATE EXTERNAL TABLE placed LIKE managed LOCATION '${dir}/placed'""")
     with ThreadPoolExecutor(4) as pool:
@@ -342,7 +346,7 @@ def concurrent_statements_lose_nothing(hive: Hive) -> None:
     assert counts == ["5", "1", "1", "p=0", "p=1", "p=2", "p=3"]
 
 
-def too_many_renames_change_nothing(hive: Hive) -> None:
+def test_too_many_renames_change_nothing(hive: Hive) -> None:
     fill = "INSERT OVERWRITE TABLE t SELECT {0}, pos FROM (SELECT posexplode(split(space(499), ' '))) q"
     hive("CREATE EXTERNAL TABLE t (n INT) PARTITIONED BY (p INT) LOCATION '${dir}/t';" + fill.format(1))
     hive.refuses(fill.format(2), "Nothing has changed")
@@ -353,7 +357,7 @@ def too_many_renames_change_nothing(hive: Hive) -> None:
     assert hive("CREATE EXTERNAL TABLE many (n INT) LOCATION '${dir}/many'; INSERT OVERWRITE TABLE many SELECT sum(n) FROM many; SELECT * FROM many") == ["1000"]
 
 
-def jobs_give_the_same_rows(hive: Hive) -> None:
+def test_jobs_give_the_same_rows(hive: Hive) -> None:
     hive("""CREATE TABLE t AS SELECT n, concat(n, ',x') s, CAST(n AS DECIMAL(5,2)) d FROM numbers;
             CREATE EXTERNAL TABLE files (w STRING, q DECIMAL(9,3), m MAP<STRING,INT>) PARTITIONED BY (day STRING) LOCATION '${dir}/files'""")
     script = """INSERT OVERWRITE TABLE files SELECT w, sum(d) / 7, map(w, hash(w)), from_unixtime(min(n) * 86400, 'MM/dd')
@@ -361,11 +365,3 @@ def jobs_give_the_same_rows(hive: Hive) -> None:
     batch = hive.start("SET tusk.mode=batch;" + script)
     assert (batch.returncode, batch.stderr) == (0, ""), batch.stderr
     assert batch.stdout == hive.start(script).stdout and batch.stdout.endswith('x\t0.857\t{"x":120}\t01/02\n'), batch.stdout
-
-
-QUICK = [scripts_have_variables_and_commands, hive_and_beeline_are_programs, failed_overwrite_changes_nothing, overwrite_replaces_only_its_partitions,
-         others_files_are_kept, load_moves_its_files, local_directory_gets_the_result, written_files_are_read_back, tables_and_views_change,
-         avro_files_are_read_and_loaded, plain_sessions_overwrite, plain_sessions_get_a_hint, null_in_a_struct_is_the_smallest_value,
-         samples_take_buckets_rows_or_a_share, macros_convert_their_arguments_and_end_with_the_session, partitions_are_renamed,
-         lines_come_from_patterns_and_sequence_files, random_values_are_never_drawn_twice]
-SLOW = [concurrent_statements_lose_nothing, too_many_renames_change_nothing, jobs_give_the_same_rows]

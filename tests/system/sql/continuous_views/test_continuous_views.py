@@ -4,7 +4,6 @@ One client makes all changes, and runs each view's query after each of them. Whe
 those results, and none older than the one it saw before. At intervals, every view must reach the newest result.
 """
 
-import argparse
 import json
 import os
 import random
@@ -12,15 +11,23 @@ import re
 import signal
 import time
 from collections import Counter
+from collections.abc import Callable
 from functools import partial
 from pathlib import Path
 
 import psycopg
+import pytest
 from local_cluster import LocalCluster, set_flags
 from nested_views import ORDINARY_VIEW, nested_view
 from random_views import Rows, View, definitions, random_view
 from waiting import wait_until
 
+KILLS = int(os.environ.get("TUSK_TEST_KILLS", "2"))
+VIEWS = int(os.environ.get("TUSK_TEST_VIEWS", "13"))
+# Views with several steps; such views that run on TaskTrackers; and views whose steps are jobs, too.
+NESTED_VIEWS = int(os.environ.get("TUSK_TEST_NESTED_VIEWS", "10"))
+MOVED_VIEWS = int(os.environ.get("TUSK_TEST_MOVED_VIEWS", "4"))
+VIEWS_WITH_JOBS = int(os.environ.get("TUSK_TEST_VIEWS_WITH_JOBS", "8"))
 KILLS_PER_ROUND = 15
 NESTED_VIEWS_PER_ROUND = 20
 
@@ -134,26 +141,40 @@ def kill_something(cluster: LocalCluster, client: Client, chance: random.Random)
     wait_until(lambda: client.run("INSERT INTO probes VALUES (1)") is not None, "writes to work again", retry_on=(psycopg.Error,))
 
 
-def test_views_equal_their_queries(cluster: LocalCluster, client: Client, chance: random.Random, kills: int, views: int) -> None:
+@pytest.fixture
+def cluster(start_cluster: Callable[..., LocalCluster], request: pytest.FixtureRequest) -> LocalCluster:
+    """Each test has its own. A test that gives settings gets three nodes, as all do in a long run."""
+    settings = getattr(request, "param", {})
+    return start_cluster(*set_flags(settings), nodes=3 if settings or NESTED_VIEWS > NESTED_VIEWS_PER_ROUND else 1)
+
+
+@pytest.fixture
+def client(cluster: LocalCluster) -> Client:
+    client = Client(cluster)
     client.run("CREATE TABLE probes (n int)")
-    for number, done in enumerate(range(0, max(kills, 1), KILLS_PER_ROUND)):
-        played = Round(cluster, client, chance, [random_view(chance, number * views + kind) for kind in range(views)])
-        for _ in range(min(KILLS_PER_ROUND, kills - done)):
+    return client
+
+
+@pytest.mark.ci
+def test_views_equal_their_queries(cluster: LocalCluster, client: Client, rng: random.Random) -> None:
+    for number, done in enumerate(range(0, max(KILLS, 1), KILLS_PER_ROUND)):
+        played = Round(cluster, client, rng, [random_view(rng, number * VIEWS + kind) for kind in range(VIEWS)])
+        for _ in range(min(KILLS_PER_ROUND, KILLS - done)):
             # The jobs that were killed go on with this change, or begin with it.
             played.change()
             played.record()
             played.wait_until_current()
             played.change()
-            time.sleep(chance.random() * 0.1)
-            kill_something(cluster, client, chance)
+            time.sleep(rng.random() * 0.1)
+            kill_something(cluster, client, rng)
             played.record()
             played.check()
         played.wait_until_current()
         played.close()
-        print(f"{min(done + KILLS_PER_ROUND, kills)} kills", flush=True)
+        print(f"{min(done + KILLS_PER_ROUND, KILLS)} kills", flush=True)
 
 
-def test_nested_views_equal_their_queries(cluster: LocalCluster, client: Client, chance: random.Random, views: int, move: bool = False) -> None:
+def play_nested_views(cluster: LocalCluster, client: Client, chance: random.Random, views: int, move: bool = False) -> None:
     """Each view sees inserts, updates and deletes, and a kill while it applies them. With several nodes, one is lost too."""
     for done in range(0, views, NESTED_VIEWS_PER_ROUND):
         played = Round(cluster, client, chance, [nested_view(chance) for _ in range(min(NESTED_VIEWS_PER_ROUND, views - done))])
@@ -180,9 +201,20 @@ def test_nested_views_equal_their_queries(cluster: LocalCluster, client: Client,
     assert not re.findall(r"the continuous view \S+/v\d+ fails: .*(?:lacks|Error|exist\b|syntax).*", cluster.log("sqlgateway"))
 
 
-def test_views_run_on_the_cluster(cluster: LocalCluster, client: Client, chance: random.Random, views: int) -> None:
+@pytest.mark.ci
+def test_nested_views_equal_their_queries(cluster: LocalCluster, client: Client, rng: random.Random) -> None:
+    play_nested_views(cluster, client, rng, NESTED_VIEWS)
+
+
+@pytest.mark.parametrize("cluster", [{"views.handover_time": "0s"}], indirect=True, ids=["handover"])
+def test_moved_views_equal_their_queries(cluster: LocalCluster, client: Client, rng: random.Random) -> None:
+    play_nested_views(cluster, client, rng, MOVED_VIEWS, move=True)
+
+
+@pytest.mark.parametrize("cluster", [{"views.handover_time": "0s", "views.local_bytes": "0"}], indirect=True, ids=["jobs"])
+def test_views_run_on_the_cluster(cluster: LocalCluster, client: Client, rng: random.Random) -> None:
     """Each view moves to a task, each of its steps is a job, and then a machine is lost."""
-    played = Round(cluster, client, chance, [nested_view(chance) if kind % 2 else random_view(chance, chance.randrange(100)) for kind in range(views)])
+    played = Round(cluster, client, rng, [nested_view(rng) if kind % 2 else random_view(rng, rng.randrange(100)) for kind in range(VIEWS_WITH_JOBS)])
     wait_until_views_have_moved(client)
     played.catch_up()
     attempts = [str(attempt) for attempt, in client.run("SELECT gateway FROM pg_continuous_views")]
@@ -202,6 +234,7 @@ def test_views_run_on_the_cluster(cluster: LocalCluster, client: Client, chance:
     wait_until(lambda: "continuous view" not in cluster.tusk("job", "list"), "the jobs to end")
 
 
+@pytest.mark.ci
 def test_an_error_is_shown_and_passes(client: Client) -> None:
     client.run("CREATE TABLE parts (n int)")
     client.run("CREATE MATERIALIZED VIEW shares WITH (refresh = 'continuous') AS SELECT 12 / n AS share FROM parts")
@@ -241,6 +274,7 @@ def test_a_view_follows_its_new_owner(client: Client) -> None:
     client.run("DROP TABLE gifts CASCADE")
 
 
+@pytest.mark.ci
 def test_the_process_runs_only_for_views(cluster: LocalCluster, client: Client) -> None:
     client.run("SELECT 1")
     assert view_process(cluster) is None
@@ -274,40 +308,3 @@ def test_a_second_gateway_takes_over(cluster: LocalCluster, client: Client) -> N
         second.wait()
     add_rows(21, 22)
     client.run("DROP TABLE numbers CASCADE")
-
-
-def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--bin", type=Path, default=Path("build/release/bin"))
-    parser.add_argument("--seed", type=int, default=random.randrange(1 << 32))
-    parser.add_argument("--kills", type=int, default=5)
-    parser.add_argument("--views", type=int, default=4)
-    parser.add_argument("--nested", type=int, default=4, help="the number of views with several steps")
-    parser.add_argument("--moved", type=int, default=0, help="the number of such views that run on TaskTrackers")
-    parser.add_argument("--tasks", type=int, default=0, help="the number of views whose steps are jobs, too")
-    parser.add_argument("--takeover", action="store_true", help="also hand views to another owner and another gateway")
-    parser.add_argument("--subnet", default="127.0.188")
-    options = parser.parse_args()
-    print("seed", options.seed, flush=True)
-    with LocalCluster(nodes=3 if options.nested > NESTED_VIEWS_PER_ROUND else 1, subnet=options.subnet, binaries=options.bin.resolve()) as cluster:
-        client = Client(cluster)
-        test_the_process_runs_only_for_views(cluster, client)
-        test_an_error_is_shown_and_passes(client)
-        if options.takeover:
-            test_a_view_follows_its_new_owner(client)
-            test_a_second_gateway_takes_over(cluster, client)
-        test_views_equal_their_queries(cluster, client, random.Random(options.seed), options.kills, options.views)
-        test_nested_views_equal_their_queries(cluster, client, random.Random(options.seed), options.nested)
-    if options.moved:
-        with LocalCluster(*set_flags({"views.handover_time": "0s"}), subnet=options.subnet, binaries=options.bin.resolve()) as cluster:
-            client = Client(cluster)
-            client.run("CREATE TABLE probes (n int)")
-            test_nested_views_equal_their_queries(cluster, client, random.Random(options.seed + 1), options.moved, move=True)
-    if options.tasks:
-        with LocalCluster(*set_flags({"views.handover_time": "0s", "views.local_bytes": "0"}), subnet=options.subnet, binaries=options.bin.resolve()) as cluster:
-            test_views_run_on_the_cluster(cluster, Client(cluster), random.Random(options.seed), options.tasks)
-    print("passed")
-
-
-if __name__ == "__main__":
-    main()

@@ -1,4 +1,4 @@
-"""The two servers that answers are compared of: the SQL gateway of a cluster, and PostgreSQL 15. Both live in a temporary folder, as long as a `with`."""
+"""A client that sends SQL as it is, to a gateway or to PostgreSQL 15, and a PostgreSQL 15 to compare answers with."""
 import getpass
 import os
 import shutil
@@ -6,12 +6,15 @@ import subprocess
 import tempfile
 from collections.abc import Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 import psycopg
-from local_cluster import BIN, ROOT, LocalCluster
+from clean_environment import clean_environment
+from free_subnet import free_subnet
 from psycopg import pq
+
+clean_environment()
 
 POSTGRES = Path("/usr/lib/postgresql/15/bin")
 USER = getpass.getuser()  # may do anything in the cluster that it starts
@@ -29,6 +32,10 @@ class Answer:
     types: list[int] = field(default_factory=list)
     rows: list[tuple[str | None, ...]] = field(default_factory=list)
     tag: str = ""
+    notices: list[str] = field(default_factory=list)
+
+    def has_notice(self, beginning: str) -> bool:
+        return any(notice.startswith(beginning) for notice in self.notices)
 
 
 class Client:
@@ -36,13 +43,22 @@ class Client:
 
     def __init__(self, server: "Server", user: str = USER) -> None:
         conninfo = f"host={server.host} port={server.port} user={user} dbname=postgres connect_timeout=20"
-        # What PostgreSQL refuses for its types must be an error, and not only a warning.
-        conninfo += " options='-c tusk.loose_types=off'"
+        if not server.default_settings:
+            # What PostgreSQL refuses for its types must be an error, and not only a warning.
+            conninfo += " options='-c tusk.loose_types=off'"
         self.connection = psycopg.connect(conninfo, autocommit=True)
         self.wire = self.connection.pgconn
+        # The handler does not refer to `self`, so that a client that is dropped closes its connection at once.
+        notices: list[str] = []
+        self.notices = notices
+        self.connection.add_notice_handler(lambda notice: notices.append(notice.message_primary or ""))
 
     def ask(self, sql: str, data: str = "") -> Answer:
         """`data`: what a COPY from the client gets."""
+        self.notices.clear()
+        return replace(self.exchange(sql, data), notices=self.notices.copy())
+
+    def exchange(self, sql: str, data: str) -> Answer:
         result = self.wire.exec_(sql.encode())
         if result.status == pq.ExecStatus.COPY_IN:
             self.wire.put_copy_data(data.encode())
@@ -89,31 +105,22 @@ class Server:
     name: str  # as skipif and onlyif call it
     host: str
     port: int
+    default_settings: bool = False
 
     def connect(self, user: str = USER) -> Client:
         return Client(self, user)
 
 
 @contextmanager
-def gateway(subnet: str) -> Iterator[Server]:
-    """A cluster of one node, from build/release or from the folder TUSK_BIN."""
-    binaries = os.environ.get("TUSK_BIN")
-    if not binaries:
-        subprocess.run([ROOT / "cluster/build", "release", "tusk"], check=True, stdout=subprocess.DEVNULL)
-    with LocalCluster(nodes=1, subnet=subnet, binaries=Path(binaries or BIN)) as cluster:
-        yield Server("tusk", *cluster.sql_address())
-
-
-@contextmanager
-def postgres(subnet: str) -> Iterator[Server]:
+def postgres(subnet: str = "") -> Iterator[Server]:
     work = Path(tempfile.mkdtemp(prefix="tusk-sql-postgres."))
     if not (POSTGRES / "initdb").exists():
-        raise SystemExit("there is no PostgreSQL 15 on this machine; Debian's package is postgresql-15")
+        raise RuntimeError("there is no PostgreSQL 15; cluster/setup --sql installs it")
     user: dict[str, int] = {}
     if os.getuid() == 0:
         os.chown(work, NOBODY, NOBODY)
         user = {"user": NOBODY, "group": NOBODY}
-    data, host, port = work / "data", f"{subnet}.250", 5432
+    data, host, port = work / "data", f"{subnet or free_subnet()}.250", 5432
     settings = f"-p {port} -c listen_addresses={host} -c unix_socket_directories= -c fsync=off -c timezone=UTC"
 
     def run(*command: str | Path) -> None:
