@@ -5,6 +5,7 @@ import os
 import random
 import re
 import subprocess
+import unittest
 from collections.abc import Callable, Generator, Iterator
 from pathlib import Path
 from typing import Any
@@ -59,11 +60,19 @@ def start_cluster() -> Iterator[Callable[..., LocalCluster]]:
         yield start
 
 
+@pytest.fixture(scope="module", autouse=True)
+def module_cleanups() -> Iterator[None]:
+    """pytest calls unittest's setUpModule, but not what that has registered with enterModuleContext."""
+    yield
+    unittest.doModuleCleanups()
+
+
 def setup_options(files: set[Path]) -> list[str]:
-    """The options of cluster/setup for those suites whose commands name one of these files, or a directory above it."""
+    """The options of cluster/setup for those suites whose commands name a directory with one of these files, or a file in it."""
     options = set()
     for suite in read_suites():
-        paths = [ROOT / path for path in re.findall(r"\btests/[\w/.]+", f"{suite.ci} {suite.full}")]
+        named = [ROOT / path for path in re.findall(r"\btests/\w+/[\w/.]+", f"{suite.ci} {suite.full}")]
+        paths = [path if path.is_dir() else path.parent for path in named]
         if any(file.is_relative_to(path) for file in files for path in paths):
             options |= set(suite.setup.split())
     return sorted(options)

@@ -14,9 +14,8 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from clean_environment import IS_CLEAN
+from clean_environment import IS_CLEAN, clean_environment
 from release_record import ReleaseRecord, SuiteResult
-from selection import require_matches
 
 ROOT = Path(__file__).resolve().parents[2]
 # The phases of .ci/run, each with the seconds after which a command counts as hung. The limits allow for empty caches.
@@ -107,6 +106,8 @@ def install_packages(suites: list[Suite]) -> None:
     exit_code = subprocess.call(["cluster/setup", *sorted({option for suite in suites for option in suite.setup.split()})])
     if exit_code != 0:
         sys.exit(exit_code)
+    # With this variable, the suites neither install nor build by themselves.
+    os.environ["TUSK_TEST_BIN"] = os.environ.get("TUSK_TEST_BIN") or str(ROOT / "build/release/bin")
 
 
 def run_logged(invocation: Invocation, processes: list[subprocess.Popen[bytes]]) -> Outcome:
@@ -161,6 +162,8 @@ def processor_ticks() -> tuple[int, int]:
 
 def run_ci(suites: list[Suite], slots: int) -> int:
     install_packages(suites)
+    if not any(suite.phase == "build" for suite in suites) and subprocess.call(["cluster/build", "release"]) != 0:
+        return 1
     os.environ.update(NONSENSE)
     del os.environ[IS_CLEAN]
     outcomes: list[Outcome] = []
@@ -232,6 +235,7 @@ def positive(text: str) -> int:
 
 
 def main() -> int:
+    clean_environment()
     os.chdir(ROOT)
     signal.signal(signal.SIGTERM, signal.default_int_handler)  # The suites are then stopped as after an interrupt.
     suites = read_suites()
@@ -258,7 +262,9 @@ def main() -> int:
     if is_ci and not (options.all or options.areas or options.match):
         suites = [suite for suite in suites if suite.always]
     if options.match:
-        require_matches(options.match, (suite.name for suite in suites), name_matches)
+        for pattern in options.match:
+            if not any(name_matches(suite.name, pattern) for suite in suites):
+                sys.exit(f"FAILED: no test matches {pattern!r}")
         suites = [suite for suite in suites if any(name_matches(suite.name, pattern) for pattern in options.match)]
     if options.list:
         for suite in suites:

@@ -34,7 +34,7 @@ class SmallProject(unittest.TestCase):
         self.write("cluster/build", "#!/bin/sh\nmkdir -p build\n")
 
     def write(self, name: str, text: str) -> None:
-        (self.root / name).parent.mkdir(exist_ok=True)
+        (self.root / name).parent.mkdir(parents=True, exist_ok=True)
         (self.root / name).write_text(text)
         (self.root / name).chmod(0o755)
 
@@ -77,29 +77,29 @@ class Pytest(SmallProject):
     def setUp(self) -> None:
         super().setUp()
         self.enterContext(mock.patch.dict(os.environ, TUSK_TEST_BIN="", TUSK_TEST_SEED=""))
-        self.write("tests/suites.toml", '[[suite]]\nname = "a"\narea = "a"\nsetup = "--sql"\nci = "tests/pytest tests/a -m ci"\n'
-                                        '[[suite]]\nname = "b"\narea = "b"\nsetup = "--kafka"\nci = "tests/pytest tests/b"\n')
+        self.write("tests/suites.toml", '[[suite]]\nname = "a"\narea = "a"\nsetup = "--sql"\nci = "tests/pytest tests/system/a -m ci"\n'
+                                        '[[suite]]\nname = "b"\narea = "b"\nsetup = "--kafka"\nci = "tests/pytest tests/system/b"\n')
 
     def test_failures_and_errors_count_in_the_closing_line(self) -> None:
-        self.write("tests/a/test_a.py", "def test_good(): pass\ndef test_bad(): assert False\ndef test_broken(no_such_fixture): pass\n")
-        self.assertRegex(self.expect(1, "tests/pytest", "tests/a"), "\n1 passed, 2 failed$")
+        self.write("tests/system/a/test_a.py", "def test_good(): pass\ndef test_bad(): assert False\ndef test_broken(no_such_fixture): pass\n")
+        self.assertRegex(self.expect(1, "tests/pytest", "tests/system/a"), "\n1 passed, 2 failed$")
 
     def test_a_slice_without_tests_fails(self) -> None:
-        self.write("tests/a/test_a.py", "def test_good(): pass\n")
+        self.write("tests/system/a/test_a.py", "def test_good(): pass\n")
         self.assertRegex(self.expect(1, ".ci/run", "a"), "\n0 passed, 1 failed$")
 
     def test_the_packages_of_the_chosen_suite_are_installed_and_a_failed_build_ends_the_run(self) -> None:
-        self.write("tests/a/test_a.py", "def test_good(): pass\n")
+        self.write("tests/system/a/test_a.py", "def test_good(): pass\n")
         self.write("cluster/setup", '#!/bin/sh\necho "setup $*."\n')
-        self.assertIn("setup --sql.", self.expect(0, "tests/pytest", "tests/a/test_a.py"))
+        self.assertIn("setup --sql.", self.expect(0, "tests/pytest", "tests/system/a/test_a.py"))
         self.write("cluster/build", "#!/bin/sh\nexit 1\n")
-        self.assertNotIn("1 passed", self.expect(1, "tests/pytest", "tests/a"))
+        self.assertNotIn("1 passed", self.expect(1, "tests/pytest", "tests/system/a"))
 
     def test_the_printed_seed_repeats_a_test_that_runs_alone(self) -> None:
-        self.write("tests/a/test_a.py", "def test_one(rng): rng.random()\ndef test_two(rng): print(f'drew {rng.random()}')\n")
-        first = self.expect(0, "tests/pytest", "tests/a", "-s")
+        self.write("tests/system/a/test_a.py", "def test_one(rng): rng.random()\ndef test_two(rng): print(f'drew {rng.random()}')\n")
+        first = self.expect(0, "tests/pytest", "tests/system/a", "-s")
         os.environ["TUSK_TEST_SEED"] = re.findall(r"TUSK_TEST_SEED=(\d+)", first)[0]
-        self.assertIn(re.findall(r"drew [\d.]+", first)[0], self.expect(0, "tests/pytest", "tests/a", "-s", "-k", "two"))
+        self.assertIn(re.findall(r"drew [\d.]+", first)[0], self.expect(0, "tests/pytest", "tests/system/a", "-s", "-k", "two"))
 
 
 class Stages(SmallProject):

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Plants findings in a small repository, to see that tidy.py and type_check.py report those of new files, and only those. Run tests/lint/python first."""
 
 import json
@@ -97,7 +96,3 @@ class NewFiles(unittest.TestCase):
         code, output = self.check("type_check.py")
         self.assertEqual(code, 1, output)
         self.assertEqual(sorted(line.split(": error")[0] for line in output.splitlines()), ["tests/harness/shared.py:1", "tests/other/run:2"])
-
-
-if __name__ == "__main__":
-    unittest.main()
