@@ -44,7 +44,7 @@ class Load(unittest.TestCase):
         self.cluster.tusk("load", self.write(HEADER + ROWS, "source.csv"))
         for name in ("parts.parquet", "parts.avro", "parts.json"):
             self.cluster.csv_rows(f"COPY source TO 'dfs:///{name}'")
-            self.cluster.tusk("dfs", "-get", f"/{name}", name)
+            self.cluster.tusk("dfs", "-get", "-f", f"/{name}", name)
             self.assert_loads(name)
             self.assert_refused("delim.* does not apply", name, "--delimiter", ";")
 

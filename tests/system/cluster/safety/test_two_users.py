@@ -249,15 +249,16 @@ class Jobs(TwoUsers):
         wait_until(lambda: cluster.run("tusk", "dfs", "-test", "-e", history).returncode == 0, "the history is written")
         self.assert_private_job(job)
         self.assert_private_command("dfs", "-cat", history)
-        failure = listed_job("failing")["failure"]
-        self.assertIn("failed once", failure)
+        # This names the job, because Bob may have failed jobs of his own.
+        reason = f"failed once, the last time as {job.replace('job_', 'attempt_')}"
+        self.assertIn(reason, listed_job("failing")["failure"])
         self.assertEqual(listed_job("failing", "bob")["failure"], "")
         for user, is_shown in (("bob", False), (SUPERUSER, True)):
-            self.assertEqual("failed once" in cluster.run("tusk", "doctor", user=user).stdout, is_shown, user)
+            self.assertEqual(reason in cluster.run("tusk", "doctor", user=user).stdout, is_shown, user)
             cluster.tusk("support-bundle", "-o", f"{user}.tar.gz", user=user)
             with tarfile.open(cluster.scratch / f"{user}.tar.gz") as bundle:
                 text = b"".join(bundle.extractfile(member).read() for member in bundle if member.isfile())
-            self.assertEqual([word.encode() in text for word in (SECRET, "failed once")], [is_shown] * 2, user)
+            self.assertEqual([word.encode() in text for word in (SECRET, reason)], [is_shown] * 2, user)
 
     def test_a_job_has_the_rights_of_its_user(self):
         self.assert_denied("job", "streaming", "-input", Files.FILE, "-output", "/user/bob/copy")
