@@ -2,7 +2,7 @@
 # A script of the kind that lies in many people's folders: Hadoop's commands, options and names of properties. usage: script.sh FOLDER
 set -euo pipefail
 work=$1
-trap '[ $? -eq 0 ] || tail -n 40 "$work/script.log" >&2' EXIT
+trap '[ $? -eq 0 ] || [ ! -e "$work/script.log" ] || tail -n 40 "$work/script.log" >&2' EXIT
 expect() { [ "$2" = "$3" ] || { echo "script: $1: found \"$2\", expected \"$3\"" >&2; exit 1; }; }
 
 hadoop version | head -n 1 | grep -qE '^Hadoop [0-9]+\.[0-9]+\.[0-9]+$'
