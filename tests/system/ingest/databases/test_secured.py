@@ -47,6 +47,7 @@ class Secured(unittest.TestCase):
         self.assertRegex(self.error("ann", *define), DENIED)
         self.cluster.sql(ADMIN, "GRANT USAGE ON FOREIGN SERVER pg TO ann")
         self.assertEqual(self.cluster.sql("ann", *define, "INSERT INTO far VALUES (3, 'c')", "CREATE TABLE near AS TABLE far", "SELECT count(*) FROM near"), "3")
+        self.addCleanup(self.cluster.sql, ADMIN, "DROP USER MAPPING FOR ann SERVER pg")  # she can read her own password in it
         self.assertRegex(self.error("bob", "TABLE far"), DENIED)
         self.cluster.sql("ann", "GRANT SELECT ON far TO bob", "CREATE VIEW opened AS SELECT v FROM far WHERE id = 1")
         self.assertIn("user mapping not found", self.error("bob", "TABLE far"))
