@@ -4,7 +4,6 @@ import os
 import shutil
 import subprocess
 import sys
-import unittest
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -45,4 +44,3 @@ def environment_of_a_user(bare_python: Path) -> Iterator[None]:
         patch.setenv("PYTHONPATH", f"{INSTALLED}:{HERE}")
         patch.setenv("PATH", f"{os.environ['PATH']}:{BIN}")
         yield
-        unittest.doModuleCleanups()
