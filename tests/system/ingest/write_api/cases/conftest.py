@@ -22,7 +22,6 @@ def server(request: pytest.FixtureRequest) -> Iterator[Server]:
     with pytest.MonkeyPatch.context() as patch, LocalCluster(*mark.args, *set_flags(SETTINGS), **mark.kwargs) as cluster:
         for name, value in ENVIRONMENT.items():
             patch.setenv(name, value)
-        patch.setattr("google.auth.compute_engine._metadata._NO_GCE_CHECK", True)  # Python's library read the variable at its import
         with Server(cluster, 253) as started:
             yield started
         cluster.stop()
