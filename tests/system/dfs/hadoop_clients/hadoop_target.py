@@ -13,7 +13,6 @@ from typing import NamedTuple
 from unittest import mock
 
 import maven
-import pytest
 from apache_hadoop import RealHdfs, client_libraries, write_configuration
 from local_cluster import LocalCluster
 
@@ -108,7 +107,3 @@ def real_hdfs():
     # Hadoop's own tests also lift the limit on small blocks.
     with RealHdfs({"dfs.namenode.fs-limits.min-block-size": 0}) as hdfs, tempfile.TemporaryDirectory(prefix="tusk-test-") as scratch:
         yield Target(hdfs.url, Path(scratch))
-
-
-# Runs a test a second time, on a secured cluster with a delegation token.
-also_with_token = pytest.mark.parametrize("target", [tusk, tusk_with_token], indirect=True)

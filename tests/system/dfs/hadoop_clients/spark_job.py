@@ -2,8 +2,8 @@
 import sys
 
 from apache_spark import DELTA, SMALL
+from hadoop_target import expect
 from pyspark.sql import SparkSession
-from target import expect
 
 url, delta, *tables = sys.argv[1:]
 spark = SparkSession.builder.master("local[2]").config(map=DELTA | SMALL | {"spark.driver.extraClassPath": delta}).getOrCreate()

@@ -5,15 +5,17 @@ from pathlib import Path
 
 import apache_hbase
 import maven
+import pytest
 from apache_hadoop import client_libraries, free_address, write_site
 from apache_spark import delta_libraries, spark_tools
-from hadoop_target import JAVA, JavaShell, also_with_token, expect
+from hadoop_target import JAVA, JavaShell, expect, tusk, tusk_with_token
 from waiting import wait_until
+
+pytestmark = pytest.mark.parametrize("target", [tusk, tusk_with_token], indirect=True)
 
 HALTED = 42
 
 
-@also_with_token
 def test_spark_with_parquet_delta_a_stream_and_the_warehouse(target):
     tools, delta = spark_tools(), delta_libraries()
     table = []
@@ -27,7 +29,6 @@ def test_spark_with_parquet_delta_a_stream_and_the_warehouse(target):
         expect("Spark's Delta table in Tusk", cluster.csv_rows("SELECT count(*), sum(id) FROM 'dfs:///spark/delta'"), [f"9000,{sum(range(1000, 10000))}"])
 
 
-@also_with_token
 def test_flink_writes_exactly_once_across_a_crash(target):
     count = 200_000
     flink = maven.libraries("flink", *(f"org.apache.flink:flink-{name}:2.3.0" for name in ("clients", "streaming-java", "connector-datagen", "connector-files", "hadoop-fs")))
@@ -59,7 +60,6 @@ def hbase_server(target, class_path):
         server.wait()
 
 
-@also_with_token
 def test_hbase_rows_survive_kills_with_both_writers_of_the_log(target):
     hbase = apache_hbase.libraries()
     configuration = target.configuration(log_level="INFO")
