@@ -42,6 +42,9 @@ def run_classes(target, version, classes):
 
 @pytest.mark.parametrize(("target", "version"), [*((tusk, version) for version in VERSIONS), (tusk_with_token, NEWEST)], indirect=["target"])
 def test_whole_contract(target, version):
+    if target.cluster:
+        # Some tests empty the root, in which a JobTracker would create its staging directory again.
+        target.cluster.kill("jobtracker")
     run_classes(target, version, hdfs_test_classes(version) + OTHER_TESTS)
 
 
