@@ -12,8 +12,8 @@ from interleavings import NEEDLESS_CONFLICTS
 from outcomes import MismatchError, exceeds_ceiling, prepare
 from server_options import add_server_options, open_servers
 
-MOST_REFUSED_PERCENT = 1
-MOST_NEEDLESS_CONFLICTS_PERCENT = 10
+MOST_REFUSED_PERCENT = 0.3
+MOST_NEEDLESS_CONFLICTS_PERCENT = 8
 
 
 def main() -> int:
@@ -46,7 +46,7 @@ def main() -> int:
     for note, count in notes.most_common():
         print(f"{count} x {note}")
     passed, refused = len(cases) - failed, sum(count for note, count in notes.items() if note.startswith("refused"))
-    failed += exceeds_ceiling("statements that only Tusk refuses", refused, options.sequences * STATEMENTS, MOST_REFUSED_PERCENT)
+    failed += exceeds_ceiling("refused statements", refused, options.sequences * STATEMENTS, MOST_REFUSED_PERCENT)
     failed += exceeds_ceiling("schedules with a needless conflict", notes[NEEDLESS_CONFLICTS], options.schedules, MOST_NEEDLESS_CONFLICTS_PERCENT)
     print(f"{passed} passed, {failed} failed")
     return 1 if failed else 0

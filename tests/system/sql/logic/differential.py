@@ -17,8 +17,8 @@ from sql_servers import Answer, Client, Server
 
 SCHEMA = "differential"
 FLOATS = {700, 701}
-# For the known causes.
-MOST_REFUSED_PERCENT = 1
+# Of the known causes, one lets Tusk raise an error where PostgreSQL answers.
+MOST_REFUSED_PERCENT = 0.3
 
 
 @dataclass

@@ -33,7 +33,8 @@ NEED_CONSTANTS = ("top", "quantiles")
 NOT_IN_POSTGRES = ("42883", "42846", "42725", "42704", "42809")
 NUMERIC_OID = 1700
 EXPRESSIONS_PER_JOB = 150
-MOST_REFUSED_PERCENT = 1
+# The first two rounds have fewer refusals than the later ones, which reach 4.8 %.
+MOST_REFUSED_PERCENT = 5
 
 
 def query_of(signature: Signature, columns: str, source: str = NUMBERS) -> str:

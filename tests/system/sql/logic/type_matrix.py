@@ -5,14 +5,7 @@ import re
 import sys
 from contextlib import ExitStack
 
-from outcomes import (
-    NOT_SUPPORTED,
-    MismatchError,
-    exceeds_ceiling,
-    prepare,
-    require_same,
-    reset_schema,
-)
+from outcomes import MismatchError, prepare, require_same, reset_schema
 from server_options import add_server_options, open_servers
 
 # Four values of each type. The second and the fourth are equal, and differ in their form where the type allows that.
@@ -54,7 +47,6 @@ CONSTRUCTS = [
 ]
 # A value can have another form in the engine when it is computed than when it is read from a table.
 SOURCES = [("stored", "stored"), ("computed", "computed"), ("stored", "computed"), ("computed", "stored")]
-MOST_REFUSED_PERCENT = 1
 
 
 def main() -> int:
@@ -63,7 +55,7 @@ def main() -> int:
     add_server_options(parser)
     options = parser.parse_args()
     queries = list(dict.fromkeys(construct.format(a=a, b=b) for construct in CONSTRUCTS for a, b in SOURCES))
-    passed = failed = refused = 0
+    passed = failed = 0
     with ExitStack() as stack:
         tusk, postgres = (server.connect() for server in open_servers(options, stack))
         for name in filter(re.compile(options.types).search, VALUES):
@@ -76,17 +68,12 @@ def main() -> int:
                 # PostgreSQL lacks some combinations, such as min(uuid).
                 if (theirs := postgres.ask(sql)).sqlstate == "42883":
                     continue
-                if (ours := tusk.ask(sql)).sqlstate == NOT_SUPPORTED:
-                    refused += 1
-                    print(f"refused: {name}: {ours.message}")
-                    continue
                 try:
-                    require_same(sql, ours, theirs)
+                    require_same(sql, tusk.ask(sql), theirs)
                     passed += 1
                 except MismatchError as mismatch:
                     failed += 1
                     print(f"FAILED: {name}: {mismatch}", flush=True)
-    failed += exceeds_ceiling("refused statements", refused, passed + failed + refused, MOST_REFUSED_PERCENT)
     print(f"{passed} passed, {failed} failed")
     return 1 if failed or not passed else 0
 
