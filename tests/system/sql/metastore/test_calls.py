@@ -132,6 +132,8 @@ class Calls(MetastoreCase):
         self.assertEqual(self.sql("SELECT id FROM t WHERE n = 6"), [(7,)])
 
     def test_a_failed_read_is_no_missing_table(self):
+        # The damaged files would fail the dumps of other tests.
+        self.addCleanup(self.cluster.tusk, "dfs", "-rm", "-r", "-skipTrash", f"/user/tusk/warehouse/{self.db}")
         self.sql("CREATE TABLE t (id int)")
         self.put(f"/user/tusk/warehouse/{self.db}/t/_delta_log/{1:020}.json", "{")
         self.put(f"/user/tusk/warehouse/{self.db}/u", "{")
