@@ -159,6 +159,11 @@ class Cells(Service):
     def total(self) -> int:
         return sum(int(line.split()[-1]) for line in self.tusk("tablets", "scan", "cells").splitlines())
 
+    def exceed_quota(self) -> None:
+        """The compaction moves the cells from memory into files, where they take space."""
+        self.tusk("tablets", "major_compact", "cells")
+        super().exceed_quota()
+
     def space(self) -> int:
         """The files of sorted tables belong to their servers."""
         return int(self.cluster.tusk("dfs", "-du", "-s", self.cluster.setting("tablets.directory") + "/tables").split()[0])
