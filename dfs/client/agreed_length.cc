@@ -18,9 +18,10 @@ Result<uint64_t> AgreedLength(const InputStream& file) {
   for (const TimePoint deadline = Clock::System().Now() + context.options().data_timeout;; std::this_thread::sleep_for(kPause)) {
     TUSK_ASSIGN(const LocatedFile located, FetchLocations(context.namenode(), path, 0, UINT64_MAX));
     if (located.blocks.empty() || !located.blocks.back().under_construction) return located.status.length;
-    if (const auto length = LeastVisibleLength(context, located.blocks.back())) return located.blocks.back().offset + *length;
+    if (const auto length = LeastVisibleLength(context, located)) return located.blocks.back().offset + *length;
     if (Clock::System().Now() > deadline)
-      return Unavailable("cannot learn how long " + path + " is: no DataNode with its last block answers; see `tusk doctor`");
+      return Unavailable("cannot learn how long " + path +
+                         " is: no DataNode has an intact replica of its last block; see `tusk doctor`");
   }
 }
 

@@ -267,6 +267,15 @@ Result<bool> RemoteFileSystem::RecoverLease(const std::string& path) {
       kRecoverLease, [&](auto request) { request.setPath(normal); }, [](auto reply) { return reply.getClosed(); });
 }
 
+Result<bool> RemoteFileSystem::ForceRecovery(const std::string& path) {
+  TUSK_ASSIGN(const std::string normal, NormalizePath(path));
+  const auto fill = [&](auto request) {
+    request.setPath(normal);
+    request.setForce(true);
+  };
+  return namenode().Change(kRecoverLease, fill, [](auto reply) { return reply.getClosed(); });
+}
+
 Result<std::unique_ptr<InputStream>> RemoteFileSystem::Open(const std::string& path) {
   TUSK_ASSIGN(const std::string normal, NormalizePath(path));
   return DfsInputStream::Open(context_, normal);

@@ -37,6 +37,8 @@ class RemoteFileSystem final : public FileSystem {  // one for each of its funct
   Status Truncate(const std::string& path, uint64_t length) override;
   Status Concat(const std::string& target, const std::vector<std::string>& sources) override;
   Result<bool> RecoverLease(const std::string& path) override;
+  // Lets a recovery that RecoverLease has begun close the file with the intact bytes, even if more were synced.
+  Result<bool> ForceRecovery(const std::string& path);
   Result<std::unique_ptr<InputStream>> Open(const std::string& path) override;
   Result<std::unique_ptr<InputStream>> Open(const LocatedFile& file) override;
   Status Rename(const std::string& from, const std::string& to, Existing existing) override;

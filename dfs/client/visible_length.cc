@@ -9,6 +9,7 @@
 #include "dfs/client/input_stream.h"
 #include "dfs/protocol/convert.h"
 #include "dfs/protocol/data_transfer.capnp.h"
+#include "dfs/protocol/left_over_length.h"
 
 namespace tusk::dfs {
 namespace {
@@ -16,8 +17,9 @@ namespace {
 constexpr std::chrono::milliseconds kPatience{3'000};
 
 struct VisibleReplica : Block {
-  // A former process of the DataNode wrote it. Damage to its files only shows in a shorter length.
+  // A former process of the DataNode wrote it. Damage to its files shows in a shorter length, and in `integrity`.
   bool is_left_over = false;
+  ReplicaIntegrity integrity = ReplicaIntegrity::kSound;
 };
 
 Result<VisibleReplica> Look(const DataNodeInfo& node, const LocatedBlock& block, std::chrono::milliseconds timeout) {
@@ -35,7 +37,8 @@ Result<VisibleReplica> Look(const DataNodeInfo& node, const LocatedBlock& block,
     const auto reply = received.As<wire::DataReply>();
     if (reply.getCode() != 0) return Status(static_cast<Code>(reply.getCode()), std::string(reply.getMessage().cStr()));
     return VisibleReplica{{block.block.id, Generation(reply.getGeneration()), reply.getBlockLength()},
-                          reply.getState() == wire::ReplicaState::WAITING};
+                          reply.getState() == wire::ReplicaState::WAITING,
+                          IntegrityFromWire(reply.getIntegrity())};
   } catch (const std::exception& e) {
     return Corruption(std::string("a DataNode's reply cannot be decoded: ") + e.what());
   }
@@ -44,6 +47,47 @@ Result<VisibleReplica> Look(const DataNodeInfo& node, const LocatedBlock& block,
 // By its pipeline.
 bool IsLeftBehind(const Block& replica, const LocatedBlock& block) {
   return replica.generation < block.block.generation || replica.length < block.block.length;
+}
+
+// What the DataNodes of an open block say of it.
+struct ReplicaSurvey {
+  std::optional<Block> shortest_running;
+  // The longest replica that is left over, if its length is proven.
+  std::optional<Block> left_over;
+  // No DataNode has heard of the block: its first packet is on its way.
+  bool is_unwritten = false;
+  std::string findings;
+};
+
+enum class SurveyExtent { kUntilOneRuns, kAllNodes };
+
+ReplicaSurvey SurveyReplicas(const ClientContext& context, const LocatedFile& file, SurveyExtent extent) {
+  const LocatedBlock& block = file.blocks.back();
+  ReplicaSurvey survey;
+  std::vector<LeftOverReplica> left_over;
+  size_t answers = 0, without_replica = 0;
+  for (const DataNodeInfo& node : block.locations) {
+    const auto seen = Look(node, block, std::min(context.options().data_timeout, kPatience));
+    without_replica += seen.status().code() == Code::kNotFound ? 1 : 0;
+    answers += seen.ok() || seen.status().code() == Code::kNotFound || seen.status().code() == Code::kCorruption ? 1 : 0;
+    survey.findings += (survey.findings.empty() ? "" : "; ") + node.name + ": ";
+    if (!seen.ok() || IsLeftBehind(*seen, block)) {
+      survey.findings += seen.ok() ? "its replica is out of date" : seen.status().message();
+    } else if (seen->is_left_over) {
+      survey.findings += "its replica is torn or damaged after " + std::to_string(seen->length) + " bytes";
+      left_over.push_back({seen->length, seen->integrity});
+      if (!survey.left_over || seen->length > survey.left_over->length) survey.left_over = Block(*seen);
+    } else {
+      if (!survey.shortest_running || seen->length < survey.shortest_running->length) survey.shortest_running = Block(*seen);
+      if (extent == SurveyExtent::kUntilOneRuns) break;
+    }
+  }
+  // The locations leave dead nodes out.
+  const bool is_any_absent = answers < std::max<size_t>(block.locations.size(), file.status.replication);
+  if (!ProvenLength(left_over, is_any_absent)) survey.left_over.reset();
+  survey.is_unwritten = block.block.length == 0 && without_replica > 0 && without_replica == block.locations.size();
+  if (block.locations.empty()) survey.findings = "no DataNode that holds it is alive";
+  return survey;
 }
 
 bool EndsInOpenBlock(const LocatedFile& file) { return !file.blocks.empty() && file.blocks.back().under_construction; }
@@ -69,22 +113,10 @@ Status RelocateEnd(ClientContext& context, const std::string& path, LocatedFile*
 Status LearnVisibleLength(const ClientContext& context, LocatedFile* file) {
   if (!EndsInOpenBlock(*file)) return OkStatus();
   LocatedBlock& last = file->blocks.back();
-  const auto timeout = std::min(context.options().data_timeout, kPatience);
-  std::string why = "no DataNode that holds it is alive";
-  std::optional<Block> chosen;
-  bool is_unwritten = last.block.length == 0 && !last.locations.empty();
-  for (const DataNodeInfo& node : last.locations) {
-    const auto seen = Look(node, last, timeout);
-    if (seen.ok() && !IsLeftBehind(*seen, last)) {
-      // As in a lease recovery, a running process decides, and without one the longest replica.
-      if (!seen->is_left_over || !chosen || seen->length > chosen->length) chosen = Block(*seen);
-      if (!seen->is_left_over) break;
-      continue;
-    }
-    is_unwritten = is_unwritten && seen.status().code() == Code::kNotFound;
-    why = node.name + ": " + (seen.ok() ? "its replica is out of date" : seen.status().message());
-  }
-  if (!chosen) return Status(is_unwritten ? Code::kNotFound : Code::kUnavailable, why);
+  const ReplicaSurvey survey = SurveyReplicas(context, *file, SurveyExtent::kUntilOneRuns);
+  // As in a lease recovery, a running process decides.
+  const std::optional<Block> chosen = survey.shortest_running ? survey.shortest_running : survey.left_over;
+  if (!chosen) return Status(survey.is_unwritten ? Code::kNotFound : Code::kUnavailable, survey.findings);
   last.block = *chosen;
   file->status.length = std::max(file->status.length, last.offset + last.block.length);
   return OkStatus();
@@ -98,7 +130,7 @@ Status LearnFileLength(ClientContext& context, const std::string& path, LocatedF
     if (learned.ok()) return OkStatus();
     if (attempt == kReplicaPauses.size()) {
       return Unavailable("cannot read " + path + ": it is being written, and no replica tells the length of its last block (" +
-                         learned.message() + "); see `tusk fsck " + path + " -files -blocks -locations`");
+                         learned.message() + "); start the DataNodes that are down, or see `tusk debug recoverLease --help`");
     }
     const bool seems_empty = learned.code() == Code::kNotFound;
     if (!seems_empty) std::this_thread::sleep_for(kReplicaPauses[attempt]);
@@ -108,23 +140,11 @@ Status LearnFileLength(ClientContext& context, const std::string& path, LocatedF
   }
 }
 
-std::optional<uint64_t> LeastVisibleLength(const ClientContext& context, const LocatedBlock& block) {
-  std::optional<uint64_t> least, longest_left_over;
-  size_t without = 0;
-  for (const DataNodeInfo& node : block.locations) {
-    const auto seen = Look(node, block, std::min(context.options().data_timeout, kPatience));
-    without += seen.status().code() == Code::kNotFound;
-    if (!seen.ok() || IsLeftBehind(*seen, block)) continue;
-    if (seen->is_left_over) {
-      longest_left_over = std::max(longest_left_over.value_or(0), seen->length);
-    } else {
-      least = std::min(least.value_or(UINT64_MAX), seen->length);
-    }
-  }
-  const bool is_new =
-      without > 0 && without == block.locations.size() && block.block.length == 0;  // its first packet is on its way
-  if (is_new) return 0;
-  return least ? least : longest_left_over;
+std::optional<uint64_t> LeastVisibleLength(const ClientContext& context, const LocatedFile& file) {
+  const ReplicaSurvey survey = SurveyReplicas(context, file, SurveyExtent::kAllNodes);
+  if (survey.is_unwritten) return 0;
+  const std::optional<Block> chosen = survey.shortest_running ? survey.shortest_running : survey.left_over;
+  return chosen ? std::optional(chosen->length) : std::nullopt;
 }
 
 }  // namespace tusk::dfs

@@ -16,7 +16,7 @@ Status LearnVisibleLength(const ClientContext& context, LocatedFile* file);
 // The same for any part of a file's locations, also an old one: this adds the file's last blocks, and asks again for some seconds
 // while a DataNode may be restarting. kUnavailable; kNotFound: the file is gone.
 Status LearnFileLength(ClientContext& context, const std::string& path, LocatedFile* file);
-// Of a block under construction, by all replicas that answer and are still in its pipeline. Nothing: there is none.
-std::optional<uint64_t> LeastVisibleLength(const ClientContext& context, const LocatedBlock& block);
+// Of the last block, which is under construction, by all replicas that answer and are still in its pipeline. Nothing: there is none.
+std::optional<uint64_t> LeastVisibleLength(const ClientContext& context, const LocatedFile& file);
 
 }  // namespace tusk::dfs

@@ -48,6 +48,7 @@ tusk_library(dfs_datanode
     store/chunk_checksums.cc
     store/data_folders.cc
     store/duplicate_replicas.cc
+    store/left_over_check.cc
     store/folder_balancer.cc
     store/folder_balancing.cc
     store/folder_choice.cc

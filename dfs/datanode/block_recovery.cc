@@ -60,6 +60,7 @@ Result<BlockStore::Participant> BlockRecovery::Query(const RecoveryOrder& order,
     BlockStore::Participant answer;
     answer.generation = Generation(reply.getGeneration());
     answer.length = reply.getBlockLength();
+    answer.integrity = IntegrityFromWire(reply.getIntegrity());
     switch (reply.getState()) {
       case wire::ReplicaState::FINALIZED: answer.state = ReplicaState::kFinalized; return answer;
       case wire::ReplicaState::BEING_WRITTEN: answer.state = ReplicaState::kBeingWritten; return answer;
@@ -141,6 +142,7 @@ Result<RecoveryAnswer> BlockRecovery::Ask(const RecoveryOrder& order, const Data
   }
   result.generation = answer->generation;
   result.length = answer->length;
+  result.integrity = answer->integrity;
   switch (answer->state) {
     case ReplicaState::kFinalized: result.kind = RecoveryAnswer::Kind::kFinished; break;
     case ReplicaState::kBeingWritten: result.kind = RecoveryAnswer::Kind::kBeingWritten; break;
@@ -158,7 +160,7 @@ Status BlockRecovery::CommitAt(const RecoveryOrder& order, const DataNodeInfo& n
 }
 
 Status BlockRecovery::Run(const RecoveryOrder& order) {
-  RecoveryQuestion question{order.block, order.truncate_to, {}, order.give_up_absent};
+  RecoveryQuestion question{order.block, order.truncate_to, {}, order.give_up_absent, order.is_forced};
   const auto check_epoch = [&]() -> Status {
     if (order.epoch >= context_.store.identity().epoch()) return OkStatus();
     return Status(Code::kStaleEpoch, "another NameNode has taken over since it was ordered");

@@ -29,6 +29,7 @@ struct RecoveryOrder {
   std::optional<uint64_t> truncate_to;
   std::string token;
   bool give_up_absent = false;
+  bool is_forced = false;
   std::vector<DataNodeId> dead{};  // those of `nodes` that are not asked
   uint64_t epoch = 0;              // of the NameNode that gave the order
 };

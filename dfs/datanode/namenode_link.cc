@@ -496,6 +496,7 @@ void NameNodeLink::Execute(capnp::List<wire::Command>::Reader commands) {
         order.token = AsView(recover.getToken());
         order.epoch = epoch_;
         order.give_up_absent = recover.getGiveUpAbsent();
+        order.is_forced = recover.getForce();
         for (const uint64_t node : recover.getDead()) order.dead.emplace_back(node);
         if (options_.recover) options_.recover(std::move(order));
         break;

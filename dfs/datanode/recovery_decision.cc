@@ -1,6 +1,7 @@
 #include "dfs/datanode/recovery_decision.h"
 
 #include <algorithm>
+#include <functional>
 
 namespace tusk::dfs::datanode {
 namespace {
@@ -20,7 +21,12 @@ std::vector<RecoveryAnswer> Of(Kind kind, const std::vector<RecoveryAnswer>& ans
   return found;
 }
 
-uint64_t LengthOf(const std::vector<RecoveryAnswer>& valid) {
+// All that a left-over replica counts as its length has been verified.
+bool HasWrongBytes(const RecoveryAnswer& answer) {
+  return answer.kind == Kind::kBeingWritten && answer.integrity == ReplicaIntegrity::kDamaged;
+}
+
+std::optional<uint64_t> LengthOf(const std::vector<RecoveryAnswer>& valid, bool away, bool is_forced) {
   const auto by_length = [](const RecoveryAnswer& a, const RecoveryAnswer& b) { return a.length < b.length; };
   if (const auto finished = Of(Kind::kFinished, valid); !finished.empty()) {
     return std::max_element(finished.begin(), finished.end(),
@@ -29,16 +35,21 @@ uint64_t LengthOf(const std::vector<RecoveryAnswer>& valid) {
                             })
         ->length;
   }
-  if (const auto written = Of(Kind::kBeingWritten, valid); !written.empty()) {
-    return std::min_element(written.begin(), written.end(), by_length)->length;
-  }
-  return std::max_element(valid.begin(), valid.end(), by_length)->length;
+  std::vector<RecoveryAnswer> running = Of(Kind::kBeingWritten, valid);
+  const auto damaged = std::ranges::partition(running, std::not_fn(HasWrongBytes));
+  if (damaged.begin() != running.begin()) return std::min_element(running.begin(), damaged.begin(), by_length)->length;
+  std::vector<LeftOverReplica> left_over;
+  for (const RecoveryAnswer& answer : Of(Kind::kFormerProcess, valid)) left_over.push_back({answer.length, answer.integrity});
+  if (const auto proven = ProvenLength(left_over, away)) return proven;
+  if (!running.empty() && !away) return std::ranges::min(running, by_length).length;
+  if (is_forced) return std::ranges::max(valid, by_length).length;
+  return std::nullopt;
 }
 
 }  // namespace
 
 bool IsOfRunningPipeline(const RecoveryAnswer& answer, const Block& block) {
-  return answer.kind == Kind::kBeingWritten && IsValidReplica(answer, block);
+  return answer.kind == Kind::kBeingWritten && !HasWrongBytes(answer) && IsValidReplica(answer, block);
 }
 
 RecoveryDecision DecideRecovery(const RecoveryQuestion& question) {
@@ -49,7 +60,7 @@ RecoveryDecision DecideRecovery(const RecoveryQuestion& question) {
   const auto is_valid = [&](const RecoveryAnswer& answer) { return IsValidReplica(answer, question.block); };
   std::copy_if(question.answers.begin(), question.answers.end(), std::back_inserter(valid), is_valid);
   if (valid.empty()) {
-    if (away || question.block.length > 0) {
+    if ((away && !question.is_forced) || question.block.length > 0) {
       decision.reason = away ? "no node that answers has a valid replica, and one that may have it does not answer"
                              : "no node has a replica with the " + std::to_string(question.block.length) + " bytes of the block";
       return decision;
@@ -58,10 +69,16 @@ RecoveryDecision DecideRecovery(const RecoveryQuestion& question) {
     decision.reason = "no node has a replica";
     return decision;
   }
-  decision.length = question.truncate_to.value_or(LengthOf(valid));
+  const std::optional<uint64_t> length = question.truncate_to ? question.truncate_to : LengthOf(valid, away, question.is_forced);
+  if (!length) {
+    decision.reason = away ? "no replica proves that it has all synced bytes, and a node that may have them does not answer"
+                           : "every replica has lost synced bytes";
+    return decision;
+  }
+  decision.length = *length;
   if (decision.length == 0) {
     const bool only_former = Of(Kind::kFormerProcess, valid).size() == valid.size();
-    if (only_former && away && !question.give_up_absent) {
+    if (only_former && away && !question.give_up_absent && !question.is_forced) {
       decision.reason = "the replicas found have no byte, but a node that may have more does not answer";
       return decision;
     }
@@ -72,6 +89,8 @@ RecoveryDecision DecideRecovery(const RecoveryQuestion& question) {
   for (size_t i = 0; i < question.answers.size(); ++i) {
     if (is_valid(question.answers[i]) && question.answers[i].length >= decision.length) decision.participants.push_back(i);
   }
+  const auto has_wrong_bytes = [&](size_t i) { return HasWrongBytes(question.answers[i]); };
+  if (!std::ranges::all_of(decision.participants, has_wrong_bytes)) std::erase_if(decision.participants, has_wrong_bytes);
   if (decision.participants.empty()) {
     decision.reason = "no replica has the " + std::to_string(decision.length) + " bytes wanted";
     return decision;

@@ -6,10 +6,12 @@
 //   some valid replica ...       the block gets ...
 //   is finished                  its length (of the newest generation): the writer had ended the block
 //   is held by a running node    the shortest length of these: all of them have every byte that was acknowledged
-//   is left by a former process  the longest length: its checksums vouch for each of its bytes, and none has more
+//   is left by a former process  the longest length, if that is proven (left_over_length.h)
+//   is damaged, of a running node the shortest length of these, if no node is away
 //   (none is valid)              no length, and is dropped, if every node said that it has nothing, and nothing is known to be
 //                                in it; else nothing is done: a node that is away may have bytes that were synced
 //
+// In all other cases recovery waits, unless an operator forces it to take the longest valid replica, or none.
 // A length of 0 drops the block, unless only replicas of former processes say so while a node is away that is not given up yet.
 // To truncate, every valid replica that is long enough is cut.
 // Thread: pure function.
@@ -20,6 +22,7 @@
 #include <string>
 #include <vector>
 
+#include "dfs/protocol/left_over_length.h"
 #include "dfs/protocol/types.h"
 
 namespace tusk::dfs::datanode {
@@ -29,6 +32,7 @@ struct RecoveryAnswer {
   Kind kind = Kind::kAway;
   Generation generation;
   uint64_t length = 0;
+  ReplicaIntegrity integrity = ReplicaIntegrity::kSound;
 };
 
 struct RecoveryQuestion {
@@ -36,6 +40,7 @@ struct RecoveryQuestion {
   std::optional<uint64_t> truncate_to;
   std::vector<RecoveryAnswer> answers;
   bool give_up_absent = false;  // nodes that are away were waited for long enough
+  bool is_forced = false;
 };
 
 struct RecoveryDecision {

@@ -32,6 +32,7 @@ void ReplicaProbes::Fill(const std::vector<Finding>& findings, wire::HeartbeatRe
     list[i].setSynced(replica.length - replica.unsynced);
     list[i].setHasWriter(replica.has_writer);
     list[i].setIsDamaged(replica.is_damaged);
+    list[i].setIntegrity(static_cast<uint8_t>(replica.integrity));
     list[i].setIsLeftOver(replica.state == ReplicaState::kWaiting);
   }
 }

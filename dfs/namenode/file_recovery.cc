@@ -42,10 +42,11 @@ void FileRecoveries::Begun(Core& core, InodeId inode, Generation generation) {
   if (!last || last->next_generation != generation) return;
   NodeCommand command;
   command.kind = NodeCommand::Kind::kRecover;
-  command.block = {last->id, last->generation, LeastLengthOf(core, *last)};
+  Attempt& attempt = attempts_[inode];
+  command.block = {last->id, last->generation, attempt.is_forced ? last->length : LeastLengthOf(core, *last)};
+  command.is_forced = attempt.is_forced;
   command.new_generation = generation;
   if (lease->holder == kTruncateHolder) command.truncate_to = last->length;
-  Attempt& attempt = attempts_[inode];
   attempt.instances.clear();
   attempt.logging_until = {};
   const NodeTable& nodes = core.blocks.nodes();
@@ -90,6 +91,13 @@ std::vector<DataNodeId> FileRecoveries::ChooseCandidates(Attempt& attempt, TimeP
   if (!untried.empty()) return untried;
   attempt.tried.clear();
   return all;
+}
+
+void FileRecoveries::Force(InodeId inode) {
+  Attempt& attempt = attempts_[inode];
+  if (attempt.is_forced) return;
+  attempt.is_forced = true;
+  attempt.deadline = {};
 }
 
 void FileRecoveries::Taken(Core& core, DataNodeId primary, const NodeCommand& order) {

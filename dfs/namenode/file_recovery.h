@@ -5,7 +5,7 @@
 // is the primary, so a node that hangs or was killed is not chosen. The recovery is repeated under a higher generation when it
 // takes too long, and at once when one of its nodes dies.
 // While no DataNode that may have a replica is alive, nothing is done: the file stays as it is until one comes back.
-// Nodes that are away are waited for only so long: every node of a pipeline had what was acknowledged, so that one is enough.
+// Every node of a pipeline had what was acknowledged, so one is enough, if it can prove that (datanode/recovery_decision.h).
 // Thread:   namespace loop.
 // Recovery: a new leader begins each recovery anew.
 #pragma once
@@ -34,6 +34,8 @@ class FileRecoveries {
   void Taken(Core& core, DataNodeId primary, const NodeCommand& order);
   // Begins or repeats what is due: files of writers silent beyond the hard limit, and recoveries that nobody works on.
   Task<void> Drive(Core& core);
+  // The next attempt, which is due at once, may lose synced bytes. A new leader must be told again.
+  void Force(InodeId inode);
   size_t under_way() const { return attempts_.size(); }
 
  private:
@@ -45,6 +47,7 @@ class FileRecoveries {
     TimePoint logging_until;         // the next generation is being logged: nobody else begins a recovery meanwhile
     std::set<DataNodeId> tried;      // primaries that did not finish in time
     std::optional<TimePoint> since;  // of the first order
+    bool is_forced = false;
   };
   static std::vector<DataNodeId> ChooseCandidates(Attempt& attempt, TimePoint now);
   bool Due(Core& core, InodeId inode) const;

@@ -99,6 +99,7 @@ struct DataReply {
   md5 @9 :Data;
   dataOffset @10 :UInt64;         # open: where the block begins in the data file, and its checksums in the other
   metaOffset @11 :UInt64;
+  integrity @12 :UInt8;           # look, prepare: ReplicaIntegrity (left_over_length.h)
 }
 
 enum ReplicaState { none @0; beingWritten @1; waiting @2; finalized @3; }

@@ -71,6 +71,7 @@ struct Command {
     token @5 :Data;
     giveUpAbsent @6 :Bool;             # it has taken long enough: a valid replica of a node that answers decides, whoever else is away
     dead @7 :List(UInt64);             # those of `nodes` that are dead: they count as away, and are not asked
+    force @8 :Bool;                    # an operator accepts the loss of synced bytes
   }
   struct Relocate {       # move a replica between the node's own folders; received again is told when it lies there
     block @0 :Types.Block;
@@ -108,6 +109,7 @@ struct ProbedReplica {     # answers Command.probe
   hasWriter @3 :Bool;      # a pipeline is connected to the replica
   isLeftOver @4 :Bool;     # a former process wrote it, so only its files tell its length
   isDamaged @5 :Bool;      # some of its bytes do not match their checksums
+  integrity @6 :UInt8;     # of one that is left over: ReplicaIntegrity (left_over_length.h)
 }
 
 struct HeartbeatRequest {

@@ -122,6 +122,7 @@ struct RecoverLeaseRequest {
   caller @0 :Types.CallerId;
   path @1 :Text;
   inode @2 :UInt64;  # not 0: this file, if the caller is its writer; the path does not count. closed=true also when it is not, any more
+  force @3 :Bool;    # of a file that is in recovery already: keep what the nodes that answer have intact, even if more was synced
 }
 struct RecoverLeaseReply { closed @0 :Bool; }
 

@@ -5,6 +5,7 @@ tusk_library(dfs_shell
     # These include CLI11, which is most of what they compile: together, they do it once.
     admin_commands.cc
     commands.cc
+    debug_command.cc
     verb.cc
     admin/all.cc
     admin/datanode.cc

@@ -2,9 +2,7 @@
 
 #include <glog/logging.h>
 
-#include <chrono>
 #include <iostream>
-#include <thread>
 
 #include "common/base/try.h"
 #include "common/cli/command_line.h"
@@ -37,39 +35,6 @@ std::optional<int> RunSettings(std::vector<std::string> args, const config::Conf
 int RunStoragePolicies(std::vector<std::string> args, const config::Config& config) {
   return shell::StoragePolicyOrder(
       args, [&] { return ConnectShell(config); }, std::cout, std::cerr);
-}
-
-int RunDebug(std::vector<std::string> args, const config::Config& config) {
-  CLI::App app(
-      "Tools for repairs. recoverLease takes a file's lease from its writer, and closes the file with the bytes that its "
-      "replicas agree on.\n\nExamples:\n  tusk debug recoverLease -path /logs/today\n  tusk debug recoverLease -path /logs/today "
-      "-retries 30",
-      "tusk debug");
-  app.require_subcommand(1);
-  CLI::App* recover = app.add_subcommand("recoverLease", "take a file from its writer and close it");
-  std::string path;
-  uint32_t retries = 10;
-  recover->add_option("--path", path, "the file")->required()->type_name("PATH");
-  recover->add_option("--retries", retries, "how often to ask again, once a second, until it is closed");
-  const std::vector<std::string> known{"path", "retries", "help"};
-  if (const auto code = cli::Parse(app, cli::AcceptSingleDash(std::move(args), known))) return *code;
-  auto options = ShellOptions(config);
-  if (!options.ok()) return cli::Fail("debug", options.status());
-  auto fs = FileSystem::Connect(*options);
-  if (!fs.ok()) return cli::Fail("debug", fs.status());
-  const auto absolute = AbsolutePath(**fs, path);
-  if (!absolute.ok()) return cli::Fail("debug", absolute.status());
-  for (uint32_t i = 0; i <= retries; ++i) {
-    if (i > 0) std::this_thread::sleep_for(std::chrono::seconds(1));
-    const auto closed = (*fs)->RecoverLease(*absolute);
-    if (!closed.ok()) return cli::Fail("debug", closed.status());
-    if (!*closed) continue;
-    std::cout << "recoverLease SUCCEEDED on " << path << '\n';
-    return cli::kExitOk;
-  }
-  std::cerr << "tusk debug: the last block of " << path << " is still being recovered; ask again, and see `tusk fsck " << path
-            << "`\n";
-  return cli::kExitFailed;
 }
 
 int RunFsck(std::vector<std::string> args, const config::Config& config) {

@@ -19,12 +19,14 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   namespace datanode = tusk::dfs::datanode;
   const std::string input(data, data + size);
   for (const std::string& bytes : {input, datanode::EncodeJournalHeader(7) + input}) {
-    const auto records = datanode::DecodeJournal(bytes);
-    if (!records.ok()) continue;
+    const auto journal = datanode::DecodeJournal(bytes);
+    if (!journal.ok()) continue;
     std::string again;
-    for (const auto& record : *records) datanode::AppendJournalRecord(record, 8, &again);
-    CHECK_EQ(datanode::DecodeJournal(datanode::EncodeJournalHeader(8) + again)->size(), records->size());
-    CHECK(datanode::DecodeJournal(datanode::EncodeJournalHeader(9) + again)->empty());
+    for (const auto& record : journal->records) datanode::AppendJournalRecord(record, 8, &again);
+    CHECK_EQ(datanode::DecodeJournal(datanode::EncodeJournalHeader(8) + again)->records.size(), journal->records.size());
+    CHECK_LE(journal->records_before_last_gap, journal->records.size());
+    // Tusk's salts are long and random, so that no user's bytes contain them.
+    CHECK(datanode::DecodeJournal(datanode::EncodeJournalHeader(0x9E3779B97F4A7C15) + again)->records.empty());
   }
   return 0;
 }

@@ -6,6 +6,7 @@
 #include "common/base/try.h"
 #include "dfs/datanode/hadoop/transfer_frames.h"
 #include "dfs/datanode/pipeline/data_service.h"
+#include "dfs/datanode/pipeline/replica_query.h"
 #include "dfs/datanode/pipeline/wire_reply.h"
 #include "dfs/datanode/store/layout.h"
 #include "dfs/hadoop_rpc/block_messages.h"
@@ -20,7 +21,11 @@ Result<uint64_t> VisibleLength(PipelineContext& context, const std::string& enco
   if (!hadoop::ParseWhole(encoded, request)) return InvalidArgument("the request of getReplicaVisibleLength cannot be read");
   const Block block = hadoop::FromProto(request.block());
   if (!token.empty()) TUSK_TRY(context.keys.Check(token, block.id, kReadAccess));
-  TUSK_ASSIGN(const auto replica, context.store.Look(block.id));
+  TUSK_ASSIGN(const auto replica, LookForReader(context, block.id));
+  // Hadoop's client believes the first answer.
+  if (replica.integrity != ReplicaIntegrity::kSound) {
+    return Unavailable(BlockName(block) + " ends in a torn write or in damage; recover the file's lease to learn its length");
+  }
   if (replica.generation >= block.generation) return replica.length;
   return FailedPrecondition(BlockName(block) + " is here with the older generation " +
                             std::to_string(replica.generation.value()));

@@ -120,6 +120,9 @@ Status CopyStoppedBlock(PipelineContext& context, const Block& block, const std:
                         std::string_view token, const CopyRate& rate) {
   if (targets.empty()) return InvalidArgument("a copy without a target");
   TUSK_ASSIGN(auto replica, context.store.OpenForRead(block.id, block.generation));
+  // The copy is finalized, and so would decide a recovery.
+  if (replica.block().length < block.length)
+    return FailedPrecondition(BlockName(block) + " has lost bytes since the copy was ordered");
   return CopyFrom(context, replica, targets, token, rate);
 }
 

@@ -3,6 +3,7 @@
 #include "common/base/try.h"
 #include "dfs/datanode/pipeline/block_copier.h"
 #include "dfs/datanode/pipeline/wire_reply.h"
+#include "dfs/datanode/store/left_over_check.h"
 #include "dfs/protocol/convert.h"
 
 namespace tusk::dfs::datanode {
@@ -21,7 +22,7 @@ wire::ReplicaState WireState(ReplicaState state) {
 Result<BlockStore::Participant> Answer(PipelineContext& context, wire::ReplicaQuery::Reader request) {
   const Block block = FromWire(request.getBlock());
   switch (request.getAction()) {
-    case wire::ReplicaQuery::Action::LOOK: return context.store.Look(block.id);
+    case wire::ReplicaQuery::Action::LOOK: return LookForReader(context, block.id);
     case wire::ReplicaQuery::Action::PREPARE: return context.store.PrepareRecovery(block);
     case wire::ReplicaQuery::Action::COMMIT:
       TUSK_TRY(CommitReplica(context, block, Generation(request.getOldGeneration())));
@@ -32,6 +33,13 @@ Result<BlockStore::Participant> Answer(PipelineContext& context, wire::ReplicaQu
 
 }  // namespace
 
+Result<BlockStore::Participant> LookForReader(PipelineContext& context, BlockId block) {
+  TUSK_ASSIGN(const BlockStore::Participant replica, context.store.Look(block));
+  if (replica.integrity == ReplicaIntegrity::kDamaged)
+    return Corruption(DescribeLoss(block, replica.length, replica.marked_bytes));
+  return replica;
+}
+
 Status AnswerReplicaQuery(PipelineContext& context, net::Socket& socket, wire::ReplicaQuery::Reader request) {
   const auto answer = Answer(context, request);
   if (!answer.ok()) return WriteErrorReply(socket, answer.status());
@@ -40,6 +48,7 @@ Status AnswerReplicaQuery(PipelineContext& context, net::Socket& socket, wire::R
   reply.setState(WireState(answer->state));
   reply.setGeneration(answer->generation.value());
   reply.setBlockLength(answer->length);
+  reply.setIntegrity(static_cast<uint8_t>(answer->integrity));
   return net::WriteMessage(socket, message);
 }
 

@@ -16,5 +16,7 @@ Status ServeCopy(PipelineContext& context, net::Socket& socket, wire::CopyReplic
 // The second step of a recovery on this node: the replica, of a generation from `oldest` on, is cut to block.length, gets
 // block.generation, and is finished.
 Status CommitReplica(PipelineContext& context, const Block& block, Generation oldest);
+// As BlockStore::Look, but a replica that has lost synced bytes is kCorruption, so that no client takes its length for the file's.
+Result<BlockStore::Participant> LookForReader(PipelineContext& context, BlockId block);
 
 }  // namespace tusk::dfs::datanode

@@ -11,18 +11,6 @@
 #include "dfs/datanode/store/writeback.h"
 
 namespace tusk::dfs::datanode {
-namespace {
-
-Result<MetaHeader> ReadHeader(storage::File& file) {
-  std::array<std::byte, kMetaHeaderBytes> bytes{};
-  TUSK_ASSIGN(const size_t got, file.ReadAt(0, bytes));
-  if (got < bytes.size()) return Corruption(file.path() + " is shorter than its header");
-  auto header = DecodeMetaHeader(bytes);
-  if (!header.ok()) return header.status().WithContext(file.path());
-  return header;
-}
-
-}  // namespace
 
 BlockStore::BlockStore(storage::Disk& disk, Options options)
     : disk_(disk),
@@ -203,7 +191,7 @@ Result<ReplicaReader> BlockStore::OpenForRead(BlockId id, Generation generation)
 Result<ReplicaReader> BlockStore::OpenFinalized(const Block& block) {
   TUSK_ASSIGN(auto data, disk_.Open(layout_.FinalizedData(block.id), storage::OpenMode::kRead));
   TUSK_ASSIGN(auto meta, disk_.Open(layout_.FinalizedMeta(block.id, block.generation), storage::OpenMode::kRead));
-  TUSK_ASSIGN(const MetaHeader header, ReadHeader(*meta));
+  TUSK_ASSIGN(const MetaHeader header, ReadMetaHeader(*meta));
   TUSK_ASSIGN(const uint64_t data_bytes, data->Size());
   TUSK_ASSIGN(const uint64_t meta_bytes, meta->Size());
   if (header.block != block.id) return Corruption(meta->path() + " belongs to " + BlockName(header.block));
@@ -219,7 +207,7 @@ Result<ReplicaReader> BlockStore::OpenFinalized(const Block& block) {
 Result<ReplicaReader> BlockStore::OpenWaiting(const Block& block) {
   TUSK_ASSIGN(auto data, disk_.Open(layout_.RbwData(block.id), storage::OpenMode::kRead));
   TUSK_ASSIGN(auto meta, disk_.Open(layout_.RbwMeta(block.id, block.generation), storage::OpenMode::kRead));
-  TUSK_ASSIGN(const MetaHeader header, ReadHeader(*meta));
+  TUSK_ASSIGN(const MetaHeader header, ReadMetaHeader(*meta));
   return ReplicaReader(block, header.chunk_bytes, std::move(data), std::move(meta));
 }
 

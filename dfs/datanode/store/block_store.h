@@ -30,6 +30,7 @@
 #include "dfs/datanode/store/replica_writer.h"
 #include "dfs/datanode/store/space_ledger.h"
 #include "dfs/protocol/inventory_digest.h"
+#include "dfs/protocol/left_over_length.h"
 
 namespace tusk::dfs::datanode {
 
@@ -107,6 +108,9 @@ class BlockStore {  // a function for each change of a replica, all under one lo
     uint64_t unsynced = 0;
     bool has_writer = false;
     bool is_damaged = false;
+    // Look tells this only of a replica of a former process, with what its sync mark says.
+    ReplicaIntegrity integrity = ReplicaIntegrity::kSound;
+    uint64_t marked_bytes = 0;
   };
   Result<Participant> PrepareRecovery(const Block& block);
   // What a reader may read of the replica: all of a finished one; of one being written what this node and all below it have.
@@ -165,7 +169,9 @@ class BlockStore {  // a function for each change of a replica, all under one lo
     bool packed = false;
     bool moving = false;    // kDeleting: in a folder it comes to or goes from (replica_move.h); as if it were not here
     bool verified = false;  // kWaiting: `length` is what the checksums vouch for
-    Generation promised;    // recoveries of lower generations are refused
+    ReplicaIntegrity integrity = ReplicaIntegrity::kSound;  // once it is verified, as is the next
+    uint64_t marked_bytes = 0;
+    Generation promised;  // recoveries of lower generations are refused
     std::shared_ptr<OpenReplica> open;
   };
 
@@ -198,6 +204,7 @@ class BlockStore {  // a function for each change of a replica, all under one lo
   Status SyncFolder(const std::string& folder);
   Status RetireFromJournal(BlockId id);
   Status Reopen(OpenReplica& replica, bool files_in_finalized);
+  Status ResetHeader(OpenReplica& replica, uint64_t length);
   Status Cut(OpenReplica& replica, uint64_t length);
   Status RaiseGeneration(OpenReplica& replica, Generation generation);
   void PutBack(OpenReplica& replica);
@@ -211,6 +218,7 @@ class BlockStore {  // a function for each change of a replica, all under one lo
   Result<uint64_t> Pack(OpenReplica& replica, PackedStore::Ack ack);
   void RemoveRbwFiles(const Block& block);
   Status Unpack(OpenReplica& replica);
+  static Participant Settled(const Entry& entry);  // of a replica that is not being written
   Block BlockOf(BlockId id, const Entry& entry) const { return {id, entry.generation, entry.length, options_.storage}; }
   void Changed(ReplicaChange change, const Block& block) const;
   void SetStoredBytes(BlockId id, uint64_t bytes);

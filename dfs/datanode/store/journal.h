@@ -63,7 +63,8 @@ class Journal {
   Status failure_;
 };
 
-// Writes the records to the replicas in rbw, syncs those, and removes the journal. It can be repeated after a crash.
+// Writes the records to the replicas in rbw, notes in their sync marks what may be lost, syncs them, and removes the journal. It can
+// be repeated after a crash.
 Status ReplayJournal(storage::Disk& disk, const Layout& layout);
 
 }  // namespace tusk::dfs::datanode

@@ -26,7 +26,21 @@ struct JournalRecord {
 // A record counts only under the salt that it was written with, so a new salt empties the journal.
 std::string EncodeJournalHeader(uint64_t salt);
 void AppendJournalRecord(const JournalRecord& record, uint64_t salt, std::string* out);
-// Returns the records up to the first one that is incomplete or has another salt. Errors: kCorruption for a bad header.
-Result<std::vector<JournalRecord>> DecodeJournal(std::string_view bytes);
+
+struct JournalContents {
+  // A gap is a place where a record of this salt begins, but is not valid.
+  enum class Loss {
+    kNone,
+    kTornOrDamaged,  // There is a gap.
+    kDamaged,        // A later record proves that a gap had been synced.
+    kEverything,     // The header is beyond repair.
+  };
+  std::vector<JournalRecord> records;
+  size_t records_before_last_gap = 0;
+  Loss loss = Loss::kNone;
+};
+
+// Finds the valid records, also after a gap, and corrects one wrong byte of the header. Errors: kUnimplemented for a newer version.
+Result<JournalContents> DecodeJournal(std::string_view bytes);
 
 }  // namespace tusk::dfs::datanode

@@ -1,4 +1,7 @@
 // Gives replicas the bytes that only the journal has kept through a power cut.
+#include <glog/logging.h>
+
+#include <algorithm>
 #include <array>
 
 #include "common/base/try.h"
@@ -35,11 +38,10 @@ Status ReplayRecords(storage::Disk& disk, const Layout& layout, const std::vecto
   const JournalRecord& first = records.front();
   TUSK_ASSIGN(const auto meta, disk.Open(layout.RbwMeta(first.block, first.generation), storage::OpenMode::kReadWrite));
   TUSK_ASSIGN(const auto data, disk.Open(layout.RbwData(first.block), storage::OpenMode::kReadWrite));
-  std::array<std::byte, kMetaHeaderBytes> header_bytes{};
-  TUSK_TRY(meta->ReadAt(0, header_bytes).status());
-  const Result<MetaHeader> header = DecodeMetaHeader(header_bytes);
-  // The scan removes a replica without a header.
-  if (!header.ok()) return OkStatus();
+  Result<MetaHeader> header = ReadMetaHeader(*meta);
+  // Such a replica counts as damaged.
+  if (header.status().code() == Code::kCorruption) return OkStatus();
+  TUSK_TRY(header.status());
   const uint32_t chunk_bytes = header->chunk_bytes;
   std::map<uint64_t, JournaledChunk> chunks;
   for (const JournalRecord& record : records) {
@@ -54,7 +56,41 @@ Status ReplayRecords(storage::Disk& disk, const Layout& layout, const std::vecto
   }
   TUSK_TRY(data->Sync());
   for (const auto& [start, chunk] : chunks) TUSK_TRY(RestoreChecksum(*data, *meta, start, chunk_bytes, chunk));
+  TUSK_TRY(meta->Sync());
+  if (header->length != kUnfinishedLength) return OkStatus();
+  header->mark.synced_bytes = std::max(header->mark.synced_bytes, records.back().offset + records.back().data.size());
+  TUSK_TRY(WriteMetaHeader(*meta, *header));
   return meta->Sync();
+}
+
+// A record after the last gap tells a replica's length. Any other replica may have had its last record in a gap.
+SyncMark MarkAfterLoss(const JournalContents& journal, BlockId block, SyncMark mark) {
+  const auto last = std::ranges::find(journal.records.rbegin(), journal.records.rend(), block, &JournalRecord::block);
+  const auto position = static_cast<size_t>(journal.records.rend() - last);
+  if (position > journal.records_before_last_gap) return mark;
+  mark.is_doubtful = true;
+  const bool has_lost_all = journal.loss == JournalContents::Loss::kEverything && mark.synced_bytes > 0;
+  const bool has_lost_some = journal.loss == JournalContents::Loss::kDamaged && position > 0;
+  if (has_lost_all || has_lost_some) mark.synced_bytes = kUnknownSyncedBytes;
+  return mark;
+}
+
+Status NoteLossInReplicas(storage::Disk& disk, const Layout& layout, const JournalContents& journal) {
+  const auto files = disk.List(layout.Rbw());
+  if (files.status().code() == Code::kNotFound) return OkStatus();
+  TUSK_TRY(files.status());
+  for (const storage::FileInfo& file : *files) {
+    const auto name = ParseReplicaFileName(file.name);
+    if (!name || !name->generation) continue;
+    TUSK_ASSIGN(const auto meta, disk.Open(layout.RbwMeta(name->id, *name->generation), storage::OpenMode::kReadWrite));
+    Result<MetaHeader> header = ReadMetaHeader(*meta);
+    if (header.status().code() != Code::kCorruption) TUSK_TRY(header.status());
+    if (!header.ok() || header->length != kUnfinishedLength) continue;
+    header->mark = MarkAfterLoss(journal, name->id, header->mark);
+    TUSK_TRY(WriteMetaHeader(*meta, *header));
+    TUSK_TRY(meta->Sync());
+  }
+  return OkStatus();
 }
 
 }  // namespace
@@ -63,17 +99,18 @@ Status ReplayJournal(storage::Disk& disk, const Layout& layout) {
   const Result<std::string> bytes = storage::ReadFile(disk, layout.Journal());
   if (bytes.status().code() == Code::kNotFound) return OkStatus();
   TUSK_TRY(bytes.status());
-  const auto records = DecodeJournal(*bytes);
-  if (!records.ok()) {
-    return Corruption("cannot replay " + layout.Journal() + ": " + records.status().message() + "; the replicas in " +
-                      layout.Rbw() + " may lack synced bytes, so move them and the journal away");
+  const Result<JournalContents> journal = DecodeJournal(*bytes);
+  if (!journal.ok()) return journal.status().WithContext("cannot replay " + layout.Journal());
+  if (journal->loss > JournalContents::Loss::kTornOrDamaged) {
+    LOG(ERROR) << layout.Journal() << " is damaged, so the replicas in " << layout.Rbw() << " may lack synced bytes";
   }
   std::map<BlockId, std::vector<JournalRecord>> by_replica;
-  for (const JournalRecord& record : *records) by_replica[record.block].push_back(record);
+  for (const JournalRecord& record : journal->records) by_replica[record.block].push_back(record);
   for (const auto& [block, own] : by_replica) {
     const Status replayed = ReplayRecords(disk, layout, own);
     if (replayed.code() != Code::kNotFound) TUSK_TRY(replayed);
   }
+  if (journal->loss != JournalContents::Loss::kNone) TUSK_TRY(NoteLossInReplicas(disk, layout, *journal));
   TUSK_TRY(disk.Remove(layout.Journal()));
   return disk.SyncDirectory(layout.root());
 }

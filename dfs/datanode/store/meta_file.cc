@@ -1,5 +1,7 @@
 #include "dfs/datanode/store/meta_file.h"
 
+#include <array>
+
 #include "common/base/try.h"
 #include "common/storage/crc32c.h"
 #include "dfs/datanode/store/little_endian.h"
@@ -11,6 +13,7 @@ namespace {
 constexpr uint32_t kMetaMagic = 0x4D424B54;  // "TKBM" as bytes
 constexpr uint16_t kMetaVersion = 1;
 constexpr uint16_t kCrc32c = 1;
+constexpr uint64_t kUnfinishedBit = uint64_t{1} << 63, kDoubtBit = uint64_t{1} << 62;
 
 }  // namespace
 
@@ -19,7 +22,8 @@ void EncodeMetaHeader(const MetaHeader& header, std::span<std::byte, kMetaHeader
   StoreLe<uint16_t>(&out[4], kMetaVersion);
   StoreLe<uint16_t>(&out[6], kCrc32c);
   StoreLe<uint64_t>(&out[8], header.block.value());
-  StoreLe<uint64_t>(&out[16], header.length);
+  const uint64_t mark = header.mark.synced_bytes | (header.mark.is_doubtful ? kDoubtBit : 0);
+  StoreLe<uint64_t>(&out[16], header.length == kUnfinishedLength ? ~mark : header.length);
   StoreLe<uint32_t>(&out[24], header.chunk_bytes);
   StoreLe<uint32_t>(&out[28], storage::Crc32c(out.first<28>()));
 }
@@ -40,9 +44,28 @@ Result<MetaHeader> DecodeMetaHeader(std::span<const std::byte, kMetaHeaderBytes>
   MetaHeader header;
   header.block = BlockId(LoadLe<uint64_t>(&bytes[8]));
   header.length = LoadLe<uint64_t>(&bytes[16]);
+  if ((header.length & kUnfinishedBit) != 0) {
+    header.mark = {~header.length & kUnknownSyncedBytes, (~header.length & kDoubtBit) != 0};
+    header.length = kUnfinishedLength;
+  }
   header.chunk_bytes = LoadLe<uint32_t>(&bytes[24]);
   if (Status chunk = CheckChunkBytes(header.chunk_bytes); !chunk.ok()) return Corruption(chunk.message());
   return header;
+}
+
+Result<MetaHeader> ReadMetaHeader(storage::File& file) {
+  std::array<std::byte, kMetaHeaderBytes> bytes{};
+  TUSK_ASSIGN(const size_t got, file.ReadAt(0, bytes));
+  if (got < bytes.size()) return Corruption(file.path() + " is shorter than its header");
+  auto header = DecodeMetaHeader(bytes);
+  if (!header.ok()) return header.status().WithContext(file.path());
+  return header;
+}
+
+Status WriteMetaHeader(storage::File& file, const MetaHeader& header) {
+  std::array<std::byte, kMetaHeaderBytes> bytes{};
+  EncodeMetaHeader(header, bytes);
+  return file.WriteAt(0, bytes);
 }
 
 Status CheckChunkBytes(uint64_t chunk_bytes) {

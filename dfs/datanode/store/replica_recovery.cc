@@ -14,38 +14,21 @@
 #include "common/storage/crc32c.h"
 #include "dfs/datanode/store/block_store.h"
 #include "dfs/datanode/store/chunk_checksums.h"
+#include "dfs/datanode/store/left_over_check.h"
 #include "dfs/datanode/store/little_endian.h"
 #include "dfs/datanode/store/meta_file.h"
 #include "dfs/datanode/store/replica_check.h"
 
 namespace tusk::dfs::datanode {
-namespace {
 
-constexpr size_t kVerifyBytes = 1 << 20;
-
-// The bytes from the start that the stored crcs vouch for, at most `limit`. The files come from another process, perhaps from
-// before a power cut: data and checksums were written at different moments. A chunk may have grown after its crc was stored, or
-// its crc before its bytes; nothing behind the first such chunk counts.
-Result<uint64_t> VerifiedLength(storage::File& data, storage::File& meta, uint64_t limit, uint32_t chunk_bytes) {
-  const size_t step = std::max<size_t>(kVerifyBytes / chunk_bytes, 1) * chunk_bytes;
-  std::vector<std::byte> bytes(step);
-  std::vector<std::byte> crcs(4 * (step / chunk_bytes));
-  for (uint64_t at = 0; at < limit; at += step) {
-    const size_t n = std::min<uint64_t>(step, limit - at);
-    const size_t chunks = ChunkCount(n, chunk_bytes);
-    TUSK_TRY(storage::ReadExactly(data, at, std::span(bytes).first(n)));
-    TUSK_TRY(storage::ReadExactly(meta, MetaOffset(at, chunk_bytes), std::span(crcs).first(4 * chunks)));
-    for (size_t i = 0; i < chunks; ++i) {
-      const size_t begin = i * chunk_bytes;
-      const auto chunk = std::span<const std::byte>(bytes).subspan(begin, std::min<size_t>(chunk_bytes, n - begin));
-      const auto stored = LoadLe<uint32_t>(&crcs[4 * i]);
-      if (storage::Crc32c(chunk) != stored) return at + begin + VouchedPrefix(chunk, stored);
-    }
-  }
-  return limit;
+BlockStore::Participant BlockStore::Settled(const Entry& entry) {
+  Participant replica{entry.state, entry.generation, entry.length};
+  replica.is_damaged = entry.damaged_in_rbw;
+  if (entry.state != ReplicaState::kWaiting) return replica;
+  replica.integrity = entry.integrity;
+  replica.marked_bytes = entry.marked_bytes;
+  return replica;
 }
-
-}  // namespace
 
 Status BlockStore::CheckRecovery(const Entry& entry, const Block& block, Generation oldest, uint64_t resume_at) const {
   if (entry.generation < oldest || entry.generation > block.generation) {
@@ -252,8 +235,10 @@ Status BlockStore::CheckFinalized(const Block& block) {
 }
 
 // A finalized replica vouches for bytes that no other may have any more, so it is read to its end first: one that rotted does not
-// take part, and is told as damaged.
+// take part, and is told as damaged. An unfinished one is read too, lest it take the place of intact ones.
 Result<BlockStore::Participant> BlockStore::PrepareRecovery(const Block& block) {
+  // Damage is noted in the entry.
+  if (StateOf(block.id) == ReplicaState::kBeingWritten) (void)VerifyUnfinished(block.id, nullptr);
   std::optional<Block> sound;  // a finalized replica that was read
   while (true) {
     std::shared_ptr<OpenReplica> open;
@@ -295,10 +280,13 @@ Result<BlockStore::Participant> BlockStore::PrepareRecovery(const Block& block) 
                      " is over: generation " + std::to_string(newest.value()) + " is known here");
     }
     entry.promised = block.generation;
-    if (!open) return Participant{entry.state, entry.generation, entry.length};
+    Participant replica = Settled(entry);
+    if (entry.damaged_in_rbw) replica.integrity = ReplicaIntegrity::kDamaged;
+    if (!open) return replica;
     ++open->owner;
     open->owned = false;
-    return Participant{ReplicaState::kBeingWritten, entry.generation, open->block.length};
+    replica.length = open->block.length;
+    return replica;
   }
 }
 
@@ -317,8 +305,7 @@ Result<BlockStore::Participant> BlockStore::Look(BlockId id) {
         const uint64_t synced = std::min(visible, entry.open->synced.load());
         return Participant{entry.state, entry.generation, visible, visible - synced, entry.open->owned, entry.damaged_in_rbw};
       }
-      if (entry.state != ReplicaState::kWaiting || entry.verified)
-        return Participant{entry.state, entry.generation, entry.length, 0, false, entry.damaged_in_rbw};
+      if (entry.state != ReplicaState::kWaiting || entry.verified) return Settled(entry);
     }
     if (const auto verified = VerifyWaiting(id); !verified.ok() && verified.status().code() != Code::kUnavailable) {
       return verified.status();
@@ -342,21 +329,18 @@ Result<Block> BlockStore::VerifyWaiting(BlockId id) {
   }
   TUSK_ASSIGN(auto data, disk_.Open(layout_.RbwData(id), storage::OpenMode::kRead));
   TUSK_ASSIGN(auto meta, disk_.Open(layout_.RbwMeta(id, block.generation), storage::OpenMode::kRead));
-  std::array<std::byte, kMetaHeaderBytes> bytes{};
-  TUSK_TRY(storage::ReadExactly(*meta, 0, bytes));
-  TUSK_ASSIGN(const MetaHeader header, DecodeMetaHeader(bytes));
-  TUSK_ASSIGN(const uint64_t data_bytes, data->Size());
-  TUSK_ASSIGN(const uint64_t meta_bytes, meta->Size());
-  const uint64_t chunks = (std::max<uint64_t>(meta_bytes, kMetaHeaderBytes) - kMetaHeaderBytes) / 4;
-  const uint64_t limit = std::min({block.length, data_bytes, chunks * header.chunk_bytes});  // cut, perhaps, but not to its end
-  TUSK_ASSIGN(const uint64_t length, VerifiedLength(*data, *meta, limit, header.chunk_bytes));
+  TUSK_ASSIGN(const CheckedLeftOver checked, CheckLeftOver(*data, *meta, block.length));
   std::lock_guard lock(mutex_);
   TUSK_ASSIGN(const Block now, find());
   if (now.generation != block.generation) return Unavailable("block " + std::to_string(id.value()) + " has changed");
   Entry& entry = replicas_.at(id);
-  entry.length = length;
+  if (entry.verified) return now;
+  entry.length = checked.length;
+  entry.integrity = checked.integrity;
+  entry.marked_bytes = checked.synced_bytes;
   entry.verified = true;
-  return Block{id, block.generation, length};
+  if (checked.integrity == ReplicaIntegrity::kDamaged) LOG(ERROR) << DescribeLoss(id, checked.length, checked.synced_bytes);
+  return Block{id, block.generation, checked.length};
 }
 
 // A failed sync is never retried.
@@ -391,14 +375,25 @@ Status BlockStore::Reopen(OpenReplica& replica, bool files_in_finalized) {
   if (!replica.data) {
     TUSK_ASSIGN(auto data, disk_.Open(layout_.RbwData(id), storage::OpenMode::kReadWrite));
     TUSK_ASSIGN(auto meta, disk_.Open(layout_.RbwMeta(id, generation), storage::OpenMode::kReadWrite));
-    std::array<std::byte, kMetaHeaderBytes> bytes{};
-    TUSK_TRY(storage::ReadExactly(*meta, 0, bytes));
-    TUSK_ASSIGN(const MetaHeader header, DecodeMetaHeader(bytes));
+    TUSK_ASSIGN(const MetaHeader header, ReadMetaHeader(*meta));
     replica.chunk_bytes = header.chunk_bytes;
     replica.data = std::move(data);
     replica.meta = std::move(meta);
   }
   return OkStatus();
+}
+
+// A sync mark beyond the cut is lowered on the disk first, or a power cut would make the replica look damaged.
+Status BlockStore::ResetHeader(OpenReplica& replica, uint64_t length) {
+  const Result<MetaHeader> before = ReadMetaHeader(*replica.meta);
+  if (before.status().code() != Code::kCorruption) TUSK_TRY(before.status());
+  const uint64_t marked = before.ok() ? before->mark.synced_bytes : kUnknownSyncedBytes;
+  const SyncMark mark{marked == kUnknownSyncedBytes ? 0 : std::min(marked, length)};
+  TUSK_TRY(WriteMetaHeader(*replica.meta, {replica.block.id, kUnfinishedLength, replica.chunk_bytes, mark}));
+  if (marked <= length) return OkStatus();
+  Status synced = replica.meta->Sync();
+  if (!synced.ok()) options_.hooks.sync_failed(synced);
+  return synced;
 }
 
 // The checksums are on the disk before the bytes behind the cut go: a power cut between the two leaves a chunk that is longer
@@ -416,9 +411,7 @@ Status BlockStore::Cut(OpenReplica& replica, uint64_t length) {
     TUSK_TRY(replica.meta->WriteAt(kMetaHeaderBytes + 4 * *replica.guarded_chunk, crc));
     replica.deferred_crc.reset();
   }
-  std::array<std::byte, kMetaHeaderBytes> header{};
-  EncodeMetaHeader({replica.block.id, kUnfinishedLength, chunk}, header);
-  TUSK_TRY(replica.meta->WriteAt(0, header));
+  TUSK_TRY(ResetHeader(replica, length));
   replica.last_crc = 0;
   replica.guarded_chunk.reset();
   if (const uint64_t start = length / chunk * chunk; start != length) {

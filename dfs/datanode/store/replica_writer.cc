@@ -177,10 +177,18 @@ Status ReplicaWriter::Sync() {
   if (!*is_journaled) TUSK_TRY(SyncFiles());
   ++replica_->syncs;
   const uint64_t length = replica_->block.length;
+  TUSK_TRY(StoreSyncMark());
   replica_->synced = length;
   replica_->guarded_chunk.reset();
   if (length % replica_->chunk_bytes != 0) replica_->guarded_chunk = length / replica_->chunk_bytes;
   return OkStatus();
+}
+
+Status ReplicaWriter::StoreSyncMark() {
+  const Block& block = replica_->block;
+  Status written = WriteMetaHeader(*replica_->meta, {block.id, kUnfinishedLength, replica_->chunk_bytes, {block.length}});
+  if (!written.ok()) replica_->failed = true;
+  return store_.Noted(std::move(written));
 }
 
 Status ReplicaWriter::StoreDeferredChecksum() {
@@ -205,9 +213,7 @@ Result<uint64_t> ReplicaWriter::FinalizeFiles(bool durable) {
   if (durable && replica.drop_behind)
     TUSK_TRY(Synced(DropBehind(*replica.data, replica.dropped_at, block.length - replica.dropped_at)));
   TUSK_TRY(StoreDeferredChecksum());
-  std::array<std::byte, kMetaHeaderBytes> header{};
-  EncodeMetaHeader({block.id, block.length, replica.chunk_bytes}, header);
-  if (Status written = replica.meta->WriteAt(0, header); !written.ok()) {
+  if (Status written = WriteMetaHeader(*replica.meta, {block.id, block.length, replica.chunk_bytes}); !written.ok()) {
     replica.failed = true;
     return written;
   }

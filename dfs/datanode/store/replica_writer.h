@@ -112,6 +112,7 @@ class ReplicaWriter {
   Result<uint64_t> FinalizeFiles(bool durable);  // bytes it takes on the disk
   Result<uint64_t> FinalizePacked(bool durable);
   Status StoreDeferredChecksum();  // after the data was synced
+  Status StoreSyncMark();          // after data and checksums were synced
   Status WriteBack();              // begins it for what has come together
   BlockStore& store_;
   const std::shared_ptr<OpenReplica> replica_;

@@ -81,10 +81,15 @@ class Scan {
 
   Result<MetaHeader> ReadHeader(const std::string& path) {
     TUSK_ASSIGN(auto file, disk_.Open(path, storage::OpenMode::kRead));
+    return ReadMetaHeader(*file);
+  }
+
+  // A header is written at once, so a power cut leaves it whole, short or blank.
+  Result<bool> IsHeaderWritten(const std::string& path) {
+    TUSK_ASSIGN(auto file, disk_.Open(path, storage::OpenMode::kRead));
     std::array<std::byte, kMetaHeaderBytes> bytes{};
     TUSK_ASSIGN(const size_t got, file->ReadAt(0, bytes));
-    if (got < bytes.size()) return Corruption(path + " is shorter than its header");
-    return DecodeMetaHeader(bytes);
+    return got == bytes.size() && bytes != decltype(bytes){};
   }
 
   // Both halves were synced before the first of the two renames, so a matching pair in two folders is a finished replica.
@@ -178,12 +183,15 @@ class Scan {
     size_t kept = files.metas.size();
     if (!superseded && files.data_bytes && !files.metas.empty()) {
       for (size_t i = 0; i < files.metas.size() && kept == files.metas.size(); ++i) {
-        const auto header = ReadHeader(layout_.RbwMeta(id, files.metas[i].first));
-        if (!header.ok() || header->block != id) continue;
+        const std::string path = layout_.RbwMeta(id, files.metas[i].first);
+        TUSK_ASSIGN(const bool is_written, IsHeaderWritten(path));
+        const auto header = ReadHeader(path);
+        if (!is_written || (header.ok() && header->block != id)) continue;
         kept = i;
         const uint64_t chunks = (files.metas[i].second - kMetaHeaderBytes) / 4;
         FoundReplica replica;
-        replica.block = Block{id, files.metas[i].first, std::min(*files.data_bytes, chunks * header->chunk_bytes)};
+        replica.block =
+            Block{id, files.metas[i].first, header.ok() ? std::min(*files.data_bytes, chunks * header->chunk_bytes) : 0};
         replica.stored_bytes = *files.data_bytes + files.metas[i].second;
         found_.push_back(replica);
       }

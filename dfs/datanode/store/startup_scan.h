@@ -6,7 +6,7 @@
 //   data in finalized, checksums in rbw   the finalization broke off between its two renames, both files were synced before: it
 //   (or the other way round)              is completed, if the header's length is that of the data
 //   data in finalized without checksums   left alone and logged: nobody can vouch for the bytes
-//   data and checksums in rbw             kWaiting, as long as both go; without a readable header it was never synced: removed
+//   data and checksums in rbw             kWaiting, as long as both go; with a short or blank header it was never synced: removed
 //   one of the two in rbw                 never synced: removed
 //   the same block in both                the higher generation counts, of equal ones the finalized replica; the other is removed
 // A finalized replica whose data is shorter or longer than its checksums say is damaged: it is kept, and reported as corrupt.

@@ -75,6 +75,7 @@ struct NodeCommand {
   std::vector<Block> blocks{};            // kInvalidate, kCheck, kProbe
   Generation new_generation{};            // kRecover: of `block`, which `targets` may have replicas of
   std::optional<uint64_t> truncate_to{};  // kRecover
+  bool is_forced = false;                 // kRecover
   bool give_up_absent = false;            // kRecover
   std::vector<DataNodeId> dead{};         // kRecover: those of `targets` that are not to be asked
   std::vector<uint16_t> buckets{};        // kReportBuckets

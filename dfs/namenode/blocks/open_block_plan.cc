@@ -30,7 +30,7 @@ OpenBlockPlan PlanOpenCopy(const OpenBlockView& view, size_t copies, size_t atte
   std::vector<HeldReplica> sources = NewestReplicas(view);
   uint64_t longest = 0;
   for (const HeldReplica& source : sources) longest = std::max(longest, source.replica.block.length);
-  if (copies == 0 || longest == 0) return {};
+  if (copies == 0 || longest == 0 || !SyncedLength(view)) return {};
   std::erase_if(sources, [&](const HeldReplica& source) { return source.replica.block.length < longest; });
   const HeldReplica& source = sources[attempt % sources.size()];
   return {.step = OpenBlockPlan::Step::kCopy, .node = source.node, .replica = source.replica.block, .copies = copies};
@@ -114,7 +114,8 @@ OpenBlockPlan PlanOpenBlock(const OpenBlockView& view, Duration waited, size_t a
 
 // As in a lease recovery, the shortest replica of a running process decides, and without one the longest that is left over.
 std::optional<uint64_t> SyncedLength(const OpenBlockView& view) {
-  std::optional<uint64_t> least, longest_left_over;
+  std::optional<uint64_t> least;
+  std::vector<LeftOverReplica> left_over;
   // The writer has not set its pipeline up yet if no live node has heard of the block.
   bool is_unwritten = view.block.length == 0 && view.Tally().readable() > 0;
   for (const auto& holder : view.holders) {
@@ -122,13 +123,14 @@ std::optional<uint64_t> SyncedLength(const OpenBlockView& view) {
     is_unwritten = is_unwritten && holder.replica && holder.replica->block.generation == Generation();
     if (!holder.replica || !view.IsValid(*holder.replica)) continue;
     if (holder.replica->is_left_over) {
-      longest_left_over = std::max(longest_left_over.value_or(0), holder.replica->synced);
+      left_over.push_back({holder.replica->synced, holder.replica->integrity});
     } else {
       least = std::min(least.value_or(UINT64_MAX), holder.replica->synced);
     }
   }
   if (is_unwritten) return 0;
-  return least ? least : longest_left_over;
+  const bool is_any_absent = std::ranges::any_of(view.holders, [](const auto& holder) { return !holder.replica; });
+  return least ? least : ProvenLength(left_over, is_any_absent);
 }
 
 }  // namespace tusk::dfs::namenode

@@ -19,6 +19,7 @@
 
 #include "common/base/clock.h"
 #include "dfs/namenode/blocks/replica_tally.h"
+#include "dfs/protocol/left_over_length.h"
 #include "dfs/protocol/pipeline_repair.h"
 
 namespace tusk::dfs::namenode {
@@ -28,9 +29,10 @@ struct ProbedReplica {
   Block block;
   uint64_t synced = 0;
   bool has_writer = false;
-  // A former process of the DataNode wrote it. Damage to its files only shows in a shorter length.
+  // A former process of the DataNode wrote it. Damage to its files shows in a shorter length, and in `integrity`.
   bool is_left_over = false;
   bool is_damaged = false;
+  ReplicaIntegrity integrity = ReplicaIntegrity::kSound;
 };
 
 struct OpenBlockView {

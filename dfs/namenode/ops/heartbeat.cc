@@ -50,9 +50,9 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kHeartbeat> request, 
   }
   for (const auto probed : request.getProbed()) {
     const Block replica = FromRequest(probed.getBlock());
-    core.blocks.open_blocks.TakeAnswer(
-        node, probed.getProbe(),
-        {replica, probed.getSynced(), probed.getHasWriter(), probed.getIsLeftOver(), probed.getIsDamaged()});
+    core.blocks.open_blocks.TakeAnswer(node, probed.getProbe(),
+                                       {replica, probed.getSynced(), probed.getHasWriter(), probed.getIsLeftOver(),
+                                        probed.getIsDamaged(), IntegrityFromWire(probed.getIntegrity())});
     core.waiters.Changed(replica.id);
   }
   // What a directory that is in doubt has issued must not count against the current one when that is put back.

@@ -190,6 +190,7 @@ void FillCommands(Core& core, const std::vector<NodeCommand>& commands, capnp::L
         recover.setTruncate(command.truncate_to.has_value());
         recover.setTruncateTo(command.truncate_to.value_or(0));
         recover.setGiveUpAbsent(command.give_up_absent);
+        recover.setForce(command.is_forced);
         SetTargets(command.dead, recover.initDead(static_cast<unsigned>(command.dead.size())));
         recover.setToken(AsData(core.tokens.Mint(command.block.id, kCopyAccess, "NameNode", TokenEpoch(core))));
         break;

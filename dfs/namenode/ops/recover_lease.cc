@@ -60,6 +60,7 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kRecoverLease> reques
     }
     const auto lease = FindLease(core.state->view(), found.id);
     if (!lease || IsRecovery(lease->holder)) {
+      if (lease && request.getForce()) core.recoveries.Force(found.id);
       reply.setClosed(!lease);
       co_return OkStatus();
     }

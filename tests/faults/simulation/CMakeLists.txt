@@ -82,7 +82,7 @@ if(NOT TUSK_SANITIZE AND NOT TUSK_COVERAGE AND CMAKE_SYSTEM_PROCESSOR STREQUAL "
       _ZN4tusk3dfs8namenode15FinishLastBlockERNS1_11TransactionERNS1_8OpenFileERKNS0_5BlockE
       _ZN4tusk3dfs8namenode6EncodeB5cxx11ERKNS1_4MetaE
       _ZN4tusk7storage13Crc32cCombineEjjm
-      _ZN4tusk3dfs8datanode16EncodeMetaHeaderERKNS1_10MetaHeaderESt4spanISt4byteLm32EE
+      _ZN4tusk3dfs8datanode15WriteMetaHeaderERNS_7storage4FileERKNS1_10MetaHeaderE
       _ZN4tusk3dfs8datanode10ScanFolderERNS_7storage4DiskERKNS1_6LayoutE
       _ZN4tusk3dfs8namenode5ApplyERNS1_11TransactionERKNS1_11EditContextENS1_6EditOfILNS0_4edit4Edit5WhichE8EEERNS1_6AnswerE
       _ZN4tusk3dfs8namenode5ApplyERNS1_11TransactionERKNS1_11EditContextENS1_6EditOfILNS0_4edit4Edit5WhichE9EEERNS1_6AnswerE)

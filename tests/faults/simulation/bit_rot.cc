@@ -5,6 +5,7 @@
 
 #include <glog/logging.h>
 
+#include "dfs/datanode/store/journal_format.h"
 #include "dfs/datanode/store/layout.h"
 #include "dfs/datanode/store/meta_file.h"
 #include "dfs/datanode/store/packed_scan.h"
@@ -114,6 +115,22 @@ Replicas ReplicasOf(int node) {
   return replicas;
 }
 
+Replicas UnfinishedOf(int node) {
+  Replicas replicas;
+  AddFiles(DiskOf(node), dfs::datanode::Layout(std::string(World::kDataNodeFolder)).Rbw(), replicas);
+  std::erase_if(replicas, [](const auto& item) { return !item.second.data || !item.second.checksums; });
+  return replicas;
+}
+
+// The header's fields, and the part that records have ever been written to.
+std::vector<Place> PlacesInJournal(int node) {
+  const std::string path = dfs::datanode::Layout(std::string(World::kDataNodeFolder)).Journal();
+  const auto bytes = storage::ReadFile(DiskOf(node), path);
+  if (!bytes.ok() || bytes->size() < dfs::datanode::kJournalHeaderBytes) return {};
+  const uint64_t end = bytes->find_last_not_of('\0') + 1;
+  return {{path, 0, 19}, {path, dfs::datanode::kJournalHeaderBytes, end}};
+}
+
 std::optional<std::byte> ByteAt(storage::Disk& disk, const std::string& path, uint64_t offset) {
   auto file = disk.Open(path, storage::OpenMode::kRead);
   if (!file.ok()) return std::nullopt;
@@ -150,6 +167,31 @@ bool BitRot::Strike(Random& random) {
             << place.end;
   if (now) spots_.push_back({.block = chosen->first, .path = place.path, .begin = place.begin, .offset = offset, .wrong = *now});
   return true;
+}
+
+void BitRot::StrikeUnfinished(Random& random) const {
+  const Replicas unfinished = UnfinishedOf(victim_);
+  std::map<BlockId, int> others;
+  for (const int node : datanodes_) {
+    if (node == victim_) continue;
+    for (const auto& [id, replica] : UnfinishedOf(node)) {
+      if (unfinished.contains(id) && unfinished.at(id).generation == replica.generation) ++others[id];
+    }
+  }
+  // Damage to the journal can concern any of them.
+  const bool may_hit_journal = std::ranges::all_of(unfinished, [&](const auto& item) { return others[item.first] >= 2; });
+  std::vector<Place> places = may_hit_journal ? PlacesInJournal(victim_) : std::vector<Place>();
+  for (const auto& [id, replica] : unfinished) {
+    if (others[id] >= 2) places.insert(places.end(), {*replica.data, {replica.checksums->path, 0, replica.checksums->end}});
+  }
+  std::erase_if(places, [](const Place& place) { return place.end <= place.begin; });
+  if (places.empty()) return;
+  const Place& place = places[random.Below(places.size())];
+  const uint64_t begin = place.begin + random.Below(place.end - place.begin);
+  const uint64_t end = std::min(place.end, begin + (random.OneIn(4) ? 1 + random.Below(512) : 1));
+  LOG(INFO) << "simulation: bytes " << begin << " to " << end << " of " << place.path << " of node " << victim_ << " are damaged";
+  for (uint64_t at = begin; at < end; ++at)
+    DiskOf(victim_).CorruptByte(place.path, at, static_cast<std::byte>(1u << random.Below(8)));
 }
 
 std::string BitRot::Remaining() const {

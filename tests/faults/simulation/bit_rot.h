@@ -1,4 +1,4 @@
-// Bits that flip in finished replicas, on one DataNode only and only where two others hold the same replica: three replicas
+// Bits that flip in replicas and the journal, on one DataNode only and only where two others hold the same replica: three replicas
 // survive that. And whether the cluster has found and repaired it.
 //
 // Thread: the one of the simulation. Owner: the nemesis.
@@ -21,6 +21,8 @@ class BitRot {
 
   // False: no replica of the victim has two others now.
   bool Strike(Random& random);
+  // Hits the files of an open replica, or the journal. The DataNodes must be down.
+  void StrikeUnfinished(Random& random) const;
   // A sentence naming a replica that is still there with its flipped bit; empty: all were repaired.
   std::string Remaining() const;
   size_t struck() const { return spots_.size(); }

@@ -57,13 +57,16 @@ class Model {
   // Folders whose making was acknowledged.
   const std::vector<std::string>& folders() const { return folders_; }
   void AddFolder(const std::string& path) { folders_.push_back(path); }
+  // Files that only grow.
+  const std::vector<std::string>& logs() const { return logs_; }
+  void AddLog(const std::string& path) { logs_.push_back(path); }
   bool Claim(const std::string& path) { return claimed_.emplace(path, true).second; }
   void Release(const std::string& path) { claimed_.erase(path); }
 
  private:
   std::map<std::string, std::vector<PathState>> paths_;
   std::vector<Pair> open_pairs_;
-  std::vector<std::string> folders_;
+  std::vector<std::string> folders_, logs_;
   std::map<std::string, bool> claimed_;
 };
 

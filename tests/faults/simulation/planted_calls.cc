@@ -60,8 +60,8 @@ WRAPPED_(void, Finish, "_ZN4tusk3dfs8namenode15FinishLastBlockERNS1_11Transactio
          OpenFile& file, const Block& block);
 WRAPPED_(std::string, EncodeMeta, "_ZN4tusk3dfs8namenode6EncodeB5cxx11ERKNS1_4MetaE", const dfs::namenode::Meta& meta);
 WRAPPED_(uint32_t, Combine, "_ZN4tusk7storage13Crc32cCombineEjjm", uint32_t first, uint32_t second, uint64_t second_bytes);
-WRAPPED_(void, EncodeHeader, "_ZN4tusk3dfs8datanode16EncodeMetaHeaderERKNS1_10MetaHeaderESt4spanISt4byteLm32EE",
-         const MetaHeader& header, std::span<std::byte, dfs::datanode::kMetaHeaderBytes> out);
+WRAPPED_(Status, WriteHeader, "_ZN4tusk3dfs8datanode15WriteMetaHeaderERNS_7storage4FileERKNS1_10MetaHeaderE", storage::File&,
+         const MetaHeader&);
 WRAPPED_(Result<std::vector<FoundReplica>>, Scan, "_ZN4tusk3dfs8datanode10ScanFolderERNS_7storage4DiskERKNS1_6LayoutE",
          storage::Disk& disk, const dfs::datanode::Layout& layout);
 WRAPPED_(Status, Rename,
@@ -135,10 +135,10 @@ uint32_t WrongCombine(uint32_t first, uint32_t second, uint64_t second_bytes) {
   return Planted("joined_crc_wrong") ? second : RealCombine(first, second, second_bytes);
 }
 
-void WrongEncodeHeader(const MetaHeader& header, std::span<std::byte, dfs::datanode::kMetaHeaderBytes> out) {
+Status WrongWriteHeader(storage::File& file, const MetaHeader& header) {
   MetaHeader wrong = header;
   if (Planted("checksum_header_wrong")) wrong.block = BlockId(header.block.value() + 1);
-  RealEncodeHeader(wrong, out);
+  return RealWriteHeader(file, wrong);
 }
 
 Result<std::vector<FoundReplica>> WrongScan(storage::Disk& disk, const dfs::datanode::Layout& layout) {

@@ -84,10 +84,15 @@ Verdict CheckFile(dfs::FileSystem& fs, const std::string& path, const std::vecto
     return Broken(path, "is gone", states);
   }
   if (status->under_construction) {  // its writer is gone: what it was promised must be what a recovery closes it at
+    if (Verdict before = CheckContent(fs, path, states); before.broken) return before;
     const auto closed = fs.RecoverLease(path);
     if (!closed.ok()) return Unknown(path, closed.status());
     if (!*closed) return Unknown(path, Unavailable("its lease is being recovered"));
   }
+  return CheckContent(fs, path, states);
+}
+
+Verdict CheckContent(dfs::FileSystem& fs, const std::string& path, const std::vector<PathState>& states) {
   auto in = fs.Open(path);
   if (!in.ok()) return Unknown(path, in.status());
   std::vector<std::byte> read((*in)->length() + 1);
@@ -105,10 +110,7 @@ Verdict CheckFile(dfs::FileSystem& fs, const std::string& path, const std::vecto
       return {.kept = true, .broken = false, .text = {}};
     }
   }
-  return Broken(path,
-                "has " + std::to_string(done) + " bytes" +
-                    (status->length == done ? "" : " (" + std::to_string(status->length) + " told)") + ", or wrong ones",
-                states);
+  return Broken(path, "has " + std::to_string(done) + " bytes, or wrong ones", states);
 }
 
 std::string VerifyAll(dfs::FileSystem& fs, const Model& model, int64_t deadline, std::string& doing) {

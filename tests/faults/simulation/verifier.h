@@ -17,6 +17,8 @@ struct Verdict {
 
 // broken: wrong bytes, a wrong length, or nothing where something must be.
 Verdict CheckFile(dfs::FileSystem& fs, const std::string& path, const std::vector<PathState>& states);
+// Only reads the file, which may be open.
+Verdict CheckContent(dfs::FileSystem& fs, const std::string& path, const std::vector<PathState>& states);
 
 // Every path and every pair of the model, with patience until `deadline` for what cannot be told yet. Empty: all promises kept.
 // `doing`: what is looked at now, should a call never return.

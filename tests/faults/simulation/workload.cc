@@ -30,7 +30,7 @@ std::string Denied(const std::string& operation, const std::string& path, const 
 }  // namespace
 
 std::string Workload::Step() {
-  switch (random_.Below(12)) {
+  switch (random_.Below(16)) {
     case 0: return Rename();
     case 1: return Delete();
     case 2: return Read();
@@ -38,6 +38,10 @@ std::string Workload::Step() {
     case 4: return Truncate();
     case 5: return Concat();
     case 6: return MakeFolder();
+    case 7:
+    case 8: return WriteLog();
+    case 9:
+    case 10: return ReadLog();
     default: return Write();
   }
 }
@@ -80,6 +84,53 @@ Status Workload::WriteFile(const std::string& path, FileState state) {
   state.least = length;
   Owe(path, {state});
   return OkStatus();
+}
+
+std::string Workload::WriteLog() {
+  const std::string path = NewPath();
+  const Status written = SyncRecords(path);
+  return written.ok() ? std::string() : Denied("write", path, written);
+}
+
+// The path stays claimed, so the log only ever grows, and readers need no claim.
+Status Workload::SyncRecords(const std::string& path) {
+  FileState state{.seed = random_() | 1};
+  model_.Claim(path);
+  model_.Set(path, {std::nullopt, state});
+  TUSK_ASSIGN(auto out, fs_.Create(path));
+  model_.Set(path, {state});
+  model_.AddLog(path);
+  const uint64_t longest_record = random_.OneIn(4) ? 3000 : 400;
+  for (uint64_t records = 1 + random_.Below(40); records > 0; --records) {
+    const uint64_t begin = state.most;
+    state.most += 1 + random_.Below(longest_record);
+    model_.Set(path, {state});
+    TUSK_TRY(out->Write(Content(state.seed, begin, state.most - begin)));
+    if (random_.OneIn(8)) TUSK_TRY(out->Flush());
+    if (random_.OneIn(8)) Scheduler::Get().Sleep(static_cast<Nanos>(random_.Below(static_cast<uint64_t>(longest_pause_ / 4))));
+    if (random_.OneIn(6)) continue;
+    TUSK_TRY(out->Sync());
+    state.least = state.most;
+    model_.Set(path, {state});
+    if (random_.OneIn(8)) promised_();
+  }
+  if (random_.OneIn(2)) {
+    open_logs_.push_back(std::move(out));
+    return OkStatus();
+  }
+  TUSK_TRY(out->Close());
+  state.least = state.most;
+  Owe(path, {state});
+  return OkStatus();
+}
+
+std::string Workload::ReadLog() {
+  if (model_.logs().empty()) return {};
+  const std::string path = model_.logs()[random_.Below(model_.logs().size())];
+  FileState owed = *model_.paths().at(path).front();
+  owed.most = UINT64_MAX;
+  const Verdict verdict = CheckContent(fs_, path, {owed});
+  return verdict.broken ? verdict.text : std::string();
 }
 
 Status Workload::WriteCopy(const std::string& path, FileState state) {

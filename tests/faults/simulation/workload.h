@@ -5,7 +5,9 @@
 #pragma once
 
 #include <functional>
+#include <memory>
 #include <string>
+#include <vector>
 
 #include "dfs/client/file_system.h"
 #include "tests/faults/simulation/kernel/scheduler.h"
@@ -38,6 +40,9 @@ class Workload {
   std::string Concat();
   std::string MakeFolder();
   Status WriteFile(const std::string& path, FileState state);  // OK: closed, and known to the model
+  std::string WriteLog();
+  Status SyncRecords(const std::string& path);
+  std::string ReadLog();
   Status WriteCopy(const std::string& path, FileState state);  // the same; until then nothing is at the path
   void Owe(const std::string& path, const PathState& state);
   std::string NewPath() { return here_ + "/f" + std::to_string(++files_); }
@@ -50,6 +55,7 @@ class Workload {
   const std::function<void()> promised_;
   std::string here_;  // where the next file goes
   int files_ = 0;
+  std::vector<std::unique_ptr<dfs::OutputStream>> open_logs_;
 };
 
 }  // namespace tusk::sim

@@ -186,6 +186,7 @@ void World::RunDataNode(int node) {
   for (;;) {
     auto datanode = dfs::DataNode::Start(ConfigOf(node));
     if (datanode.ok() && has_group()) watch_.WatchDataNode(node, **datanode);
+    if (datanode.ok()) started_datanodes_.insert(node);
     if (datanode.ok()) return static_cast<void>(datanode->release());
     LOG(WARNING) << datanode.status();
     Scheduler::Get().Sleep(kSecond);
@@ -261,6 +262,10 @@ void World::Verify() {
     if (Scheduler::Get().now() > last) broken = "although all is healed, " + watch_.FindTrouble();
     Scheduler::Get().Sleep(heartbeat());
   }
+  while (broken.empty() && failure_.empty() && std::ssize(started_datanodes_) < options_.datanodes) {
+    if (Scheduler::Get().now() > last) broken = "although all is healed, a DataNode does not start";
+    Scheduler::Get().Sleep(heartbeat());
+  }
   Fail(broken);
   verified_ = true;
   Scheduler::Get().Wake(&verified_);
@@ -304,22 +309,30 @@ std::string World::Run() {
     Scheduler::Get().Block(&promises_, Scheduler::Get().now() + static_cast<Nanos>(random_.Below(calm)));
     if (options_.faults && at_work()) nemesis_->Strike();
   }
-  LOG(INFO) << "simulation: every machine loses its power";
-  // What is acknowledged must survive the loss of everything that was not synced, everywhere at once.
+  LOG(INFO) << "simulation: every machine stops";
+  // What is acknowledged must survive the loss of everything that was not synced, everywhere at once. In some runs a part of that
+  // stays on the DataNodes, or all of it.
+  const uint64_t kept = options_.faults ? random_.Below(4) : 0;
   for (const auto& machine : machines_) {
-    if (machine->node() < kVerifier) {
-      machine->PowerCut(true);
+    if (IsDataNode(machine->node()) && kept == 3) {
+      machine->Kill();
+    } else if (machine->node() < kVerifier) {
+      machine->PowerCut(!IsDataNode(machine->node()) || kept < 2);
     } else if (machine->node() != kVerifier) {
       machine->Kill();
     }
   }
+  started_datanodes_.clear();
   Scheduler::Get().Sleep(10 * kSecond);
   nemesis_->Heal();
+  const bool is_damaged = options_.faults && random_.OneIn(2);
+  for (uint64_t i = is_damaged ? 1 + random_.Below(2) : 0; i > 0; --i) nemesis_->bit_rot().StrikeUnfinished(random_);
+  const uint64_t late_one_in = random_.OneIn(has_group() ? 6 : 3) ? 1 : has_group() ? 8 : 4;
   for (const auto& machine : machines_) {
     if (machine->node() > kVerifier) continue;
     // The others must wait for a late DataNode, or be enough. It may be taken for dead meanwhile.
     const Nanos latest = (has_group() ? 14 : 30) * heartbeat();
-    const bool late = options_.faults && IsDataNode(machine->node()) && random_.OneIn(has_group() ? 8 : 4);
+    const bool late = options_.faults && IsDataNode(machine->node()) && random_.OneIn(late_one_in);
     const Nanos boot = late ? static_cast<Nanos>(random_.Below(static_cast<uint64_t>(latest))) : 0;
     Scheduler::Get().At(Scheduler::Get().now() + boot, [&machine] { machine->Boot(); });
   }

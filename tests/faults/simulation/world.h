@@ -7,6 +7,7 @@
 #pragma once
 
 #include <memory>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -86,6 +87,7 @@ class World {
   uint64_t last_promise_ = UINT64_MAX;  // with which the machines lose their power: what was only on its way is not there then
   std::string failure_;
   std::string doing_;  // the verifier
+  std::set<int> started_datanodes_;
   bool drilled_ = false;
   bool verified_ = false;
 };

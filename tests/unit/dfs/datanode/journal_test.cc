@@ -45,6 +45,7 @@ class JournaledReplicas : public StoreFixture {
     const auto found = ReadVerified(log.block.id, log.block.generation);
     ASSERT_TRUE(found.ok()) << found.status();
     ASSERT_GE(found->size(), bytes);
+    EXPECT_NE(store_->Look(log.block.id)->integrity, ReplicaIntegrity::kDamaged) << "a power cut is no damage";
     ASSERT_LE(found->size(), log.data.size());
     EXPECT_TRUE(std::equal(found->begin(), found->end(), log.data.begin()));
   }
@@ -68,6 +69,61 @@ TEST_F(JournaledReplicas, KeepWhatWasAcknowledged) {
     disk.PowerCutLosingAll();
     Open(disk);
     for (const Log& log : logs) ExpectAtLeast(log, log.synced);
+    store_.reset();
+  }
+}
+
+TEST_F(JournaledReplicas, ThatHaveLostSyncedBytesToDamageNeverPassForSound) {
+  size_t losses = 0;
+  for (uint64_t seed = 1; seed <= sanitizers::StressCount(1000) && !HasFailure(); ++seed) {
+    SCOPED_TRACE("seed " + std::to_string(seed));
+    storage::ForgetfulDisk disk(seed);
+    Random random(seed);
+    Open(disk);
+    Log logs[] = {{MakeBlock(1, 1), Create(MakeBlock(1, 1))}, {MakeBlock(2, 1), Create(MakeBlock(2, 1))}};
+    for (uint64_t step = 2 + random.Below(30); step > 0; --step) Extend(logs[step % 2], random, 400, true);
+    for (Log& log : logs) log.writer.reset();
+    store_.reset();
+    const bool keeps_cache = seed % 3 == 0;
+    if (!keeps_cache) seed % 3 == 1 ? disk.PowerCut() : disk.PowerCutLosingAll();
+    const char* const names[] = {"/journal", "/rbw/blk_1", "/rbw/blk_1_1.meta"};
+    const std::string path = kTestRoot + names[random.Below(std::size(names))];
+    const auto bytes = storage::ReadFile(disk, path);
+    const size_t used = bytes.ok() ? bytes->find_last_not_of('\0') + 1 : 0;
+    if (used > 0) disk.CorruptByte(path, random.Below(random.OneIn(8) ? std::min<size_t>(used, 19) : used), std::byte{4});
+    // The second start no longer has the journal.
+    for (int start = 0; start < 2; ++start) {
+      Open(disk);
+      for (const Log& log : logs) {
+        const BlockStore::Participant replica = store_->Look(log.block.id).value();
+        if (replica.length >= log.synced) continue;
+        ++losses;
+        EXPECT_NE(replica.integrity, ReplicaIntegrity::kSound);
+        EXPECT_TRUE(!keeps_cache || replica.integrity == ReplicaIntegrity::kDamaged);
+      }
+      store_.reset();
+      if (!keeps_cache) disk.PowerCutLosingAll();
+    }
+  }
+  EXPECT_GT(losses, 0u);
+}
+
+TEST_F(JournaledReplicas, WithoutAReadableJournalCostNoFinalizedReplica) {
+  for (const uint64_t wrong_bytes : {1, 19}) {
+    storage::ForgetfulDisk disk(1);
+    Random random(1);
+    Open(disk);
+    WriteFinalized(MakeBlock(2, 1), Pattern(2, 1000));
+    Log log{MakeBlock(1, 1), Create(MakeBlock(1, 1))};
+    for (int i = 0; i < 20; ++i) Extend(log, random, 300, true);
+    log.writer.reset();
+    store_.reset();
+    disk.PowerCutLosingAll();
+    for (uint64_t at = 0; at < wrong_bytes; ++at) disk.CorruptByte(kTestRoot + "/journal", 6 + at, std::byte{1});
+    Open(disk);
+    ExpectContent(BlockId(2), Generation(1), Pattern(2, 1000));
+    if (wrong_bytes == 1) ExpectAtLeast(log, log.synced);
+    EXPECT_EQ(store_->Look(BlockId(1))->integrity, wrong_bytes == 1 ? ReplicaIntegrity::kSound : ReplicaIntegrity::kDamaged);
     store_.reset();
   }
 }

@@ -30,6 +30,40 @@ TEST(RecoveryDecision, OnlyAValidReplicaOfARunningPipelineShortensTheWaitForOthe
   }
 }
 
+RecoveryAnswer Doubtful(uint64_t length) { return {Kind::kFormerProcess, Generation(10), length, ReplicaIntegrity::kDoubtful}; }
+RecoveryAnswer Damaged(Kind kind, uint64_t length) { return {kind, Generation(10), length, ReplicaIntegrity::kDamaged}; }
+
+TEST(RecoveryDecision, AReplicaThatHasLostSyncedBytesNeverDecides) {
+  const RecoveryAnswer damaged = Damaged(Kind::kFormerProcess, 100);
+  EXPECT_EQ(Decide({damaged, Is(Kind::kAway), Is(Kind::kAway)}).step, Step::kWait);
+  EXPECT_EQ(Decide({damaged, damaged, Is(Kind::kNone)}).step, Step::kWait);
+  EXPECT_EQ(Decide({Damaged(Kind::kFormerProcess, 0)}).step, Step::kWait);
+  EXPECT_EQ(Decide({damaged, Is(Kind::kFormerProcess, 10, 300), Is(Kind::kAway)}).length, 300u);
+}
+
+TEST(RecoveryDecision, ADoubtfulReplicaNeedsAnotherOneOrAllAnswers) {
+  EXPECT_EQ(Decide({Doubtful(100), Is(Kind::kAway)}).step, Step::kWait);
+  EXPECT_EQ(Decide({Doubtful(100), Doubtful(300), Is(Kind::kAway)}).length, 300u);
+  EXPECT_EQ(Decide({Doubtful(100), Is(Kind::kNone)}).length, 100u);
+}
+
+TEST(RecoveryDecision, ARunningReplicaWithWrongBytesDoesNotDisplaceIntactOnes) {
+  const RecoveryAnswer damaged = Damaged(Kind::kBeingWritten, 300);
+  EXPECT_EQ(Decide({damaged, Is(Kind::kAway)}).step, Step::kWait);
+  const auto with_intact = Decide({damaged, Is(Kind::kFormerProcess, 10, 200)});
+  EXPECT_EQ(with_intact.length, 200u);
+  EXPECT_EQ(with_intact.participants, std::vector<size_t>{1});
+  EXPECT_EQ(Decide({damaged, damaged}).participants, (std::vector<size_t>{0, 1})) << "their other chunks can be read";
+}
+
+TEST(RecoveryDecision, AnOperatorCanForceTheLongestReplicaOrNone) {
+  RecoveryQuestion question{.block = {BlockId(1), Generation(10), 0}, .truncate_to = {}, .answers = {}, .is_forced = true};
+  question.answers = {Damaged(Kind::kFormerProcess, 100), Damaged(Kind::kFormerProcess, 200), Is(Kind::kAway)};
+  EXPECT_EQ(DecideRecovery(question).length, 200u);
+  question.answers = {Damaged(Kind::kFormerProcess, 0), Is(Kind::kAway)};
+  EXPECT_EQ(DecideRecovery(question).step, Step::kDrop);
+}
+
 TEST(RecoveryDecision, AFinishedReplicaWins) {
   const auto decision =
       Decide({Is(Kind::kBeingWritten, 10, 300), Is(Kind::kFinished, 10, 300), Is(Kind::kBeingWritten, 10, 100)});
