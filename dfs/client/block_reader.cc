@@ -137,21 +137,25 @@ uint32_t BlockReader::WholeChunksWithin(size_t room) const {
   return border > arriving_ ? static_cast<uint32_t>(border - arriving_) : 0;
 }
 
-Status BlockReader::Fetch(std::byte* out, uint32_t bytes) {
+// The bytes before a bad chunk are delivered, because another replica may be damaged there.
+Result<uint32_t> BlockReader::Fetch(std::byte* out, uint32_t bytes) {
+  TUSK_TRY(damage_);
   TUSK_TRY(Receive({out, bytes}));
   for (uint32_t done = 0; done < bytes;) {
     const uint64_t to_border = chunk_bytes_ - arriving_ % chunk_bytes_;
     const auto piece = static_cast<uint32_t>(std::min<uint64_t>(to_border, bytes - done));
     if (storage::Crc32c(out + done, piece) != checksums_[next_checksum_]) {
-      return Corruption("the bytes at " + std::to_string(arriving_) + " of block " + std::to_string(block_.id.value()) +
-                        " do not match their checksum");
+      damage_ = Corruption("the bytes at " + std::to_string(arriving_) + " of block " + std::to_string(block_.id.value()) +
+                           " do not match their checksum");
+      if (done == 0) return damage_;
+      return done;
     }
     ++next_checksum_;
     done += piece;
     arriving_ += piece;
   }
   payload_left_ -= bytes;
-  return OkStatus();
+  return bytes;
 }
 
 Result<size_t> BlockReader::Read(std::span<std::byte> out) {
@@ -172,17 +176,17 @@ Result<size_t> BlockReader::Read(std::span<std::byte> out) {
     if (arriving_ == position_) {
       const uint32_t direct = WholeChunksWithin(std::min<uint64_t>(out.size(), end_ - position_));
       if (direct >= kDirectBytes || (direct > 0 && direct == payload_left_)) {
-        TUSK_TRY(Fetch(out.data(), direct));
-        position_ += direct;
-        return size_t{direct};
+        TUSK_ASSIGN(const uint32_t verified, Fetch(out.data(), direct));
+        position_ += verified;
+        return size_t{verified};
       }
     }
     const uint32_t bytes = WholeChunksWithin(std::max(kBufferBytes, chunk_bytes_));
     std::byte* memory = buffer_.Ensure(bytes);
     const uint64_t from = arriving_;
-    TUSK_TRY(Fetch(memory, bytes));
+    TUSK_ASSIGN(const uint32_t verified, Fetch(memory, bytes));
     buffered_from_ = from;
-    buffered_to_ = from + bytes;
+    buffered_to_ = from + verified;
   }
 }
 
@@ -198,7 +202,7 @@ Status BlockReader::ReadToTheEnd() {
     }
     // At most the rest of the chunk in which the range ends.
     const uint32_t bytes = WholeChunksWithin(std::max(kBufferBytes, chunk_bytes_));
-    TUSK_TRY(Fetch(buffer_.Ensure(bytes), bytes));
+    TUSK_TRY(Fetch(buffer_.Ensure(bytes), bytes).status());
   }
   return OkStatus();
 }

@@ -54,7 +54,8 @@ class BlockReader final : public BlockSource {
   Status ReadReply();
   Status NextPacket();
   uint32_t WholeChunksWithin(size_t room) const;
-  Status Fetch(std::byte* out, uint32_t bytes);  // whole chunks of the current packet, verified
+  // Receives whole chunks of the current packet, and returns how many bytes are verified. If these are fewer, later calls fail.
+  Result<uint32_t> Fetch(std::byte* out, uint32_t bytes);
   Status Receive(std::span<std::byte> out);
   Status ReadToTheEnd();
 
@@ -72,6 +73,7 @@ class BlockReader final : public BlockSource {
   uint64_t sequence_ = 0;      // of the next packet
   bool last_ = false;          // the current packet is the last
   bool finished_ = false;
+  Status damage_;
   std::vector<uint32_t> checksums_;
   size_t next_checksum_ = 0;
   uint64_t buffered_from_ = 0, buffered_to_ = 0;  // what the buffer holds, in the block

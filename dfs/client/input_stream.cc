@@ -380,7 +380,7 @@ void DfsInputStream::NoteFailure(Cursor& cursor, const Block& block, const DataN
   {
     std::lock_guard lock(plan_mutex_);
     if (bad) {
-      plan_.MarkBad(block, node.id);
+      plan_.MarkBad(block, node.id, cursor.position);
     } else {
       plan_.MarkUnreachable(node.id);
     }

@@ -21,18 +21,23 @@ std::optional<ReadPlan::Choice> ReadPlan::Choose(uint64_t offset, const std::fun
   const LocatedBlock* block = BlockAt(offset);
   if (block == nullptr) return std::nullopt;
   const DataNodeInfo* avoided = nullptr;
+  const DataNodeInfo* damaged = nullptr;
   for (const DataNodeInfo& node : block->locations) {
     if (node.id == except || unreachable_.contains(node.id.value())) continue;
-    if (bad_.contains({block->block.id.value(), block->block.generation.value(), node.id.value()})) continue;
+    if (const auto bad = bad_.find({block->block.id.value(), block->block.generation.value(), node.id.value()});
+        bad != bad_.end()) {
+      if (damaged == nullptr && !bad->second.contains(offset)) damaged = &node;
+      continue;
+    }
     if (!avoid || !avoid(node.id)) return Choice{*block, node};
     if (avoided == nullptr) avoided = &node;
   }
-  if (avoided == nullptr) return std::nullopt;
-  return Choice{*block, *avoided};
+  if (avoided == nullptr && damaged == nullptr) return std::nullopt;
+  return Choice{*block, avoided != nullptr ? *avoided : *damaged};
 }
 
-void ReadPlan::MarkBad(const Block& block, DataNodeId node) {
-  bad_.insert({block.id.value(), block.generation.value(), node.value()});
+void ReadPlan::MarkBad(const Block& block, DataNodeId node, uint64_t offset) {
+  bad_[{block.id.value(), block.generation.value(), node.value()}].insert(offset);
 }
 
 uint64_t ReadAhead(uint64_t streak) {

@@ -1,7 +1,7 @@
 // Which replica a reader asks next: the NameNode's order, without those that failed.
 //
 // A node that cannot be reached is left out until fresh locations are learnt; a replica whose bytes were wrong is left out for
-// good (a later generation of the block is another replica). Thread: one at a time.
+// good at that offset, and is the last choice at others (a later generation of the block is another replica). Thread: one at a time.
 #pragma once
 
 #include <cstdint>
@@ -33,12 +33,13 @@ class ReadPlan {
                                DataNodeId except = DataNodeId()) const;
   void MarkUnreachable(DataNodeId node) { unreachable_.insert(node.value()); }
   void ForgetUnreachable() { unreachable_.clear(); }
-  void MarkBad(const Block& block, DataNodeId node);
+  void MarkBad(const Block& block, DataNodeId node, uint64_t offset);
 
  private:
   std::map<uint64_t, LocatedBlock> blocks_;  // by offset in the file
   std::set<uint64_t> unreachable_;
-  std::set<std::tuple<uint64_t, uint64_t, uint64_t>> bad_;  // block, generation, node
+  // The offsets in the file, by block, generation and node.
+  std::map<std::tuple<uint64_t, uint64_t, uint64_t>, std::set<uint64_t>> bad_;
 };
 
 // How many bytes a sequential reader asks for after it has read `streak` bytes in a row: little at first, since a seek or an

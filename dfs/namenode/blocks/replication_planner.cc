@@ -150,8 +150,20 @@ class Planner {
                                std::move(types)});
   }
 
+  // The only live replica may be damaged too, elsewhere, which its copy will show.
+  bool KeepsLastCorrupt(const PlannerBlock& block) const {
+    if (block.corrupt.empty() || block.live.size() > 1 || block.expected < 2 || block.absent > 0) return false;
+    if (block.corrupt.size() > 1 || !block.pending.empty() || !block.deleting.empty()) return true;
+    for (size_t i = 0; i < nodes_.size(); ++i) {
+      const auto node = static_cast<NodeIndex>(i);
+      const bool has_room = TakesReplicas(nodes_[i]) && nodes_[i].remaining > block.block.length;
+      if (has_room && !Contains(block.live, node) && !Contains(block.corrupt, node)) return true;
+    }
+    return false;
+  }
+
   void PlanDeletions(const PlannerBlock& block) {
-    for (const NodeIndex node : block.corrupt) {
+    for (const NodeIndex node : std::span(block.corrupt).subspan(KeepsLastCorrupt(block) ? 1 : 0)) {
       if (!Contains(block.deleting, node)) plan_.invalidates.push_back({block.block, node, true});
     }
     if (!block.pending.empty()) return;

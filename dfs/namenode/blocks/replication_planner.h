@@ -3,7 +3,8 @@
 //   state of a block                                  decision
 //   no readable replica                               nothing: there is nothing to copy from, and a corrupt one may be all that
 //                                                     is left
-//   a corrupt replica beside a live one               delete the corrupt one, so that its node can take a good one
+//   a corrupt replica beside a live one               delete the corrupt one, so that its node can take a good one; but beside a
+//                                                     single live one keep the last, while a copy can go to another node
 //   replicas wanted (replica_tally.h), less pending   copy to nodes that placement chooses
 //   enough, but all on one rack while there are more  copy to another rack; the surplus goes afterwards
 //   surplus, nothing pending                          delete it: where a move comes from, else from the fullest rack, there one

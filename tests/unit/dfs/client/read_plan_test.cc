@@ -56,7 +56,7 @@ TEST(ReadPlan, TakesReplicasInTheNameNodesOrder) {
   EXPECT_EQ(Chosen(plan, 0), 7u);
   plan.MarkUnreachable(DataNodeId(7));
   EXPECT_EQ(Chosen(plan, 0), 3u);
-  plan.MarkBad(plan.BlockAt(0)->block, DataNodeId(3));
+  plan.MarkBad(plan.BlockAt(0)->block, DataNodeId(3), 0);
   EXPECT_EQ(Chosen(plan, 0), 5u);
   plan.MarkUnreachable(DataNodeId(5));
   EXPECT_EQ(Chosen(plan, 0), 0u);
@@ -66,7 +66,7 @@ TEST(ReadPlan, FreshLocationsForgiveSilenceButNotWrongBytes) {
   ReadPlan plan;
   plan.Learn({BlockOf(1, 0, 100, {1, 2})});
   plan.MarkUnreachable(DataNodeId(1));
-  plan.MarkBad(plan.BlockAt(0)->block, DataNodeId(2));
+  plan.MarkBad(plan.BlockAt(0)->block, DataNodeId(2), 0);
   plan.Learn({BlockOf(1, 0, 100, {2, 1})});
   EXPECT_EQ(Chosen(plan, 0), 1u) << "the replica on node 2 is bad for good";
   plan.Learn({BlockOf(1, 0, 100, {2}, /*generation=*/2)});
@@ -77,16 +77,26 @@ TEST(ReadPlan, WhoWasUnreachableIsTriedAgainWhenItIsForgottenButWrongBytesAreNot
   ReadPlan plan;
   plan.Learn({BlockOf(1, 0, 100, {1, 2})});
   plan.MarkUnreachable(DataNodeId(1));
-  plan.MarkBad(plan.BlockAt(0)->block, DataNodeId(2));
+  plan.MarkBad(plan.BlockAt(0)->block, DataNodeId(2), 0);
   EXPECT_EQ(Chosen(plan, 0), 0u);
   plan.ForgetUnreachable();
   EXPECT_EQ(Chosen(plan, 0), 1u);
 }
 
+TEST(ReadPlan, ADamagedReplicaIsTheLastChoiceForItsOtherBytes) {
+  ReadPlan plan;
+  plan.Learn({BlockOf(1, 0, 100, {1, 2})});
+  plan.MarkBad(plan.BlockAt(0)->block, DataNodeId(1), 10);
+  EXPECT_EQ(Chosen(plan, 50), 2u);
+  plan.MarkBad(plan.BlockAt(0)->block, DataNodeId(2), 50);
+  EXPECT_EQ(Chosen(plan, 50), 1u);
+  EXPECT_EQ(Chosen(plan, 10), 2u);
+}
+
 TEST(ReadPlan, ABadReplicaOfOneBlockSaysNothingAboutAnother) {
   ReadPlan plan;
   plan.Learn({BlockOf(1, 0, 100, {1}), BlockOf(2, 100, 100, {1})});
-  plan.MarkBad(plan.BlockAt(0)->block, DataNodeId(1));
+  plan.MarkBad(plan.BlockAt(0)->block, DataNodeId(1), 0);
   EXPECT_EQ(Chosen(plan, 0), 0u);
   EXPECT_EQ(Chosen(plan, 100), 1u);
 }

@@ -71,10 +71,12 @@ TEST(ReplicationPlanner, HoldsItsRulesInEverySmallState) {
         }
       }
       EXPECT_FALSE(live.empty()) << "the last good replica must stay";
-      // Each corrupt replica is deleted beside a live one.
+      // A single live replica keeps one corrupt one beside it, unless only that one's node can take a copy.
       const auto corrupt_deleted =
           std::count_if(plan.invalidates.begin(), plan.invalidates.end(), [](const auto& gone) { return gone.corrupt; });
-      EXPECT_EQ(static_cast<size_t>(corrupt_deleted), block.corrupt.size());
+      const bool has_third_node = std::ranges::count_if(state.nodes, &PlannerNode::live) > 2;
+      const bool keeps_one = !block.corrupt.empty() && block.live.size() == 1 && expected > 1 && has_third_node;
+      EXPECT_EQ(static_cast<size_t>(corrupt_deleted), block.corrupt.size() - (keeps_one ? 1 : 0));
       // A surplus is deleted exactly, and only when no copy is under way.
       const size_t surplus = block.live.size() > expected && block.pending.empty() ? block.live.size() - expected : 0;
       EXPECT_EQ(block.live.size() - live.size(), surplus);
