@@ -85,12 +85,6 @@ Result<proto::BlockOpResponse> ChecksumResponse(PipelineContext& context, const 
 
 }  // namespace
 
-Result<ReplicaReader> OpenForClient(PipelineContext& context, const Block& block) {
-  TUSK_ASSIGN(auto replica, context.store.OpenForRead(block.id, Generation()));
-  if (replica.block().generation >= block.generation) return replica;
-  return NotFound(BlockName(block) + " is here with the older generation " + std::to_string(replica.block().generation.value()));
-}
-
 Status ServeClientRead(PipelineContext& context, ClientStream& stream, const proto::OpReadBlock& request) {
   auto replica = OpenForClient(context, hadoop::FromProto(request.header().base_header().block()));
   if (!replica.ok()) return WriteDelimited(stream, ResponseOf(replica.status()));

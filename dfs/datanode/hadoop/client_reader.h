@@ -10,10 +10,6 @@
 
 namespace tusk::dfs::datanode {
 
-// Opens a replica of the block's generation or, as HDFS does, of a later one: the client may have located the block before an
-// append or a pipeline recovery.
-Result<ReplicaReader> OpenForClient(PipelineContext& context, const Block& block);
-
 // Ok: the connection is ready for the next request. kCancelled: the client has stopped reading.
 Status ServeClientRead(PipelineContext& context, ClientStream& stream, const proto::OpReadBlock& request);
 // The checksum is the one that HDFS gives for a block written with its defaults: CRC32C of each 512 bytes.

@@ -14,6 +14,7 @@
 #include "common/storage/crc32c.h"
 #include "dfs/datanode/pipeline/wire_reply.h"
 #include "dfs/datanode/store/chunk_checksums.h"
+#include "dfs/datanode/store/layout.h"
 #include "dfs/datanode/store/little_endian.h"
 #include "dfs/datanode/store/meta_file.h"
 #include "dfs/protocol/convert.h"
@@ -55,6 +56,12 @@ Status SendPackets(PipelineContext& context, net::Socket& socket, ReplicaReader&
 
 }  // namespace
 
+Result<ReplicaReader> OpenForClient(PipelineContext& context, const Block& block) {
+  TUSK_ASSIGN(auto replica, context.store.OpenForRead(block.id, Generation()));
+  if (replica.block().generation >= block.generation) return replica;
+  return NotFound(BlockName(block) + " is here with the older generation " + std::to_string(replica.block().generation.value()));
+}
+
 void AdviseSequential(const ReplicaReader& replica, uint64_t begin, uint64_t end) {
   if (replica.data_fd() < 0 || end - begin <= kMaxPacketBytes) return;
   (void)::posix_fadvise(replica.data_fd(), static_cast<off_t>(replica.data_offset() + begin), static_cast<off_t>(end - begin),
@@ -93,7 +100,7 @@ Status SendReplicaBytes(PipelineContext& context, net::Socket& socket, ReplicaRe
 
 Status SendBlock(PipelineContext& context, net::Socket& socket, wire::ReadBlock::Reader request) {
   const Block wanted = FromWire(request.getBlock());
-  auto replica = context.store.OpenForRead(wanted.id, wanted.generation);
+  auto replica = OpenForClient(context, wanted);
   if (!replica.ok()) return WriteErrorReply(socket, replica.status());
   const uint64_t length = replica->block().length;
   const uint32_t chunk = replica->chunk_bytes();
@@ -166,7 +173,7 @@ Result<Md5Sum> Md5Of(PipelineContext& context, ReplicaReader& replica, uint64_t 
 
 Status SendChecksum(PipelineContext& context, net::Socket& socket, wire::BlockChecksum::Reader request) {
   const Block wanted = FromWire(request.getBlock());
-  auto replica = context.store.OpenForRead(wanted.id, wanted.generation);
+  auto replica = OpenForClient(context, wanted);
   if (!replica.ok()) return WriteErrorReply(socket, replica.status());
   capnp::MallocMessageBuilder message;
   auto reply = message.initRoot<wire::DataReply>();

@@ -18,6 +18,9 @@ Status SendChecksum(PipelineContext& context, net::Socket& socket, wire::BlockCh
 
 // The parts that Hadoop's protocol shares. Each reports the damage that it finds.
 
+// Opens a replica of the block's generation or, as HDFS does, of a later one: the client may have located the block before an
+// append or a pipeline recovery.
+Result<ReplicaReader> OpenForClient(PipelineContext& context, const Block& block);
 // Lets the kernel read further ahead of sendfile.
 void AdviseSequential(const ReplicaReader& replica, uint64_t begin, uint64_t end);
 Status ReadStoredChecksums(PipelineContext& context, ReplicaReader& replica, uint64_t first_chunk, std::span<std::byte> out);

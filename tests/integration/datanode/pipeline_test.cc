@@ -56,6 +56,8 @@ TEST_F(Pipeline, ReadsAnyRange) {
     EXPECT_TRUE(std::equal(read->begin(), read->end(), data.begin() + static_cast<std::ptrdiff_t>(offset)));
   }
   EXPECT_EQ(client.Read(MakeBlock(7, 0), 2'100'001, 1).status().code(), Code::kInvalidArgument);
+  EXPECT_TRUE(client.Read(MakeBlock(7, 1), 0, 1).ok()) << "an append may have raised the generation since the block was located";
+  EXPECT_EQ(client.Read(MakeBlock(7, 1000), 0, 1).status().code(), Code::kNotFound);
   EXPECT_EQ(client.Read(MakeBlock(8, 0), 0, 1).status().code(), Code::kNotFound);
   for (const uint64_t length : {data.size(), size_t{1'000'000}}) {  // a file may have less of a block than its replicas
     const auto crc = client.Checksum(MakeBlock(7, 100, length));
