@@ -145,10 +145,29 @@ Status DataFolders::CheckFolder(size_t index) {
   if (took.ok()) {
     folder.sync_time.Add(*took);
     folder.store->identity().SaveLastGeneration(identity_->last_generation()).ok();  // the next probe tries again
+    NoteProbePassed(index);
     return OkStatus();
   }
   TakeOut(index, took.status());
   return took.status();
+}
+
+void DataFolders::NoteProbePassed(size_t index) {
+  std::vector<size_t> hung;
+  {
+    std::lock_guard lock(failures_mutex_);
+    const TimePoint now = Clock::System().Now();
+    folders_[index].probed_at = now;
+    folders_[index].probes_of_others.clear();
+    folders_[index].is_late = false;
+    for (size_t i = 0; i < folders_.size(); ++i) {
+      if (i == index || !in_use(i)) continue;
+      const FolderResponse response = JudgeSilence(now - folders_[i].probed_at, ++folders_[i].probes_of_others[index]);
+      if (response != FolderResponse::kAnswers) folders_[i].is_late = true;
+      if (response == FolderResponse::kHangs) hung.push_back(i);
+    }
+  }
+  for (const size_t i : hung) TakeOut(i, DeadlineExceeded("its disk has not answered for a minute, while another one has"));
 }
 
 BlockStore* DataFolders::Find(BlockId id) const {
@@ -402,7 +421,9 @@ size_t DataFolders::unfinished_count() const {
 std::vector<bool> DataFolders::SlowFolders() const {
   std::vector<std::optional<Duration>> medians;
   for (const Folder& folder : folders_) medians.push_back(folder.in_use ? folder.sync_time.Get() : std::nullopt);
-  return JudgeSlow(medians);
+  std::vector<bool> slow = JudgeSlow(medians);
+  for (size_t i = 0; i < slow.size(); ++i) slow[i] = slow[i] || (in_use(i) && folders_[i].is_late);
+  return slow;
 }
 
 std::vector<DataFolders::FolderFigures> DataFolders::Figures() const {

@@ -1,7 +1,7 @@
 // The replicas of one DataNode: one BlockStore for each of its data folders (dfs.datanode_dir), seen as one.
 //
 // Invariants: every folder belongs to the same node of the same cluster; a block has a replica in at most one folder.
-// Failure:    a folder that fails a sync or its probe (CheckFolder) is taken out of use: its replicas are told as deleted, so
+// Failure:    a folder that fails a sync or its probe (CheckFolder), or hangs, is taken out of use: its replicas are told as deleted, so
 //             that the NameNode has them copied elsewhere, and whoever writes in it gets an error that his pipeline recovers
 //             from. The node goes on while more than dfs.datanode_failed_folders_tolerated allow it; then Options::give_up ends
 //             it. A folder out of use comes back at the next start of the process, if it is sound by then.
@@ -13,6 +13,7 @@
 #include <array>
 #include <atomic>
 #include <functional>
+#include <map>
 #include <memory>
 #include <mutex>
 #include <string>
@@ -117,12 +118,17 @@ class DataFolders {
     std::atomic<bool> in_use{false};
     Status failure;  // under failures_mutex_
     RecentMedian sync_time;
+    // Under failures_mutex_: when its last probe ended, and how many each other folder has passed since.
+    TimePoint probed_at = Clock::System().Now();
+    std::map<size_t, size_t> probes_of_others;
+    std::atomic<bool> is_late{false};
   };
 
   explicit DataFolders(Options options);
   Status OpenFolders();
   bool in_use(size_t index) const { return folders_[index].in_use; }
   void TakeOut(size_t index, const Status& reason);
+  void NoteProbePassed(size_t index);
   size_t failed_count() const;
   std::vector<bool> SlowFolders() const;
   BlockStore* Find(BlockId id) const;

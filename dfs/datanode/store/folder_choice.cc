@@ -51,4 +51,9 @@ std::vector<bool> JudgeSlow(std::span<const std::optional<Duration>> medians) {
   return slow;
 }
 
+FolderResponse JudgeSilence(Duration since_last_probe, size_t probes_of_one_other) {
+  if (probes_of_one_other < 3 || since_last_probe < std::chrono::seconds(10)) return FolderResponse::kAnswers;
+  return since_last_probe < std::chrono::seconds(60) ? FolderResponse::kLate : FolderResponse::kHangs;
+}
+
 }  // namespace tusk::dfs::datanode

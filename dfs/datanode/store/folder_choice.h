@@ -30,4 +30,9 @@ inline constexpr int kSlowFactor = 4;
 inline constexpr Duration kSlowAtLeast = std::chrono::milliseconds(20);
 std::vector<bool> JudgeSlow(std::span<const std::optional<Duration>> medians);
 
+// A folder's thread may hang in any call, so its silence is judged whenever another folder has passed a probe. That also keeps a
+// pause of the whole process, or the only disk of a node, from counting.
+enum class FolderResponse { kAnswers, kLate, kHangs };
+FolderResponse JudgeSilence(Duration since_last_probe, size_t probes_of_one_other);
+
 }  // namespace tusk::dfs::datanode

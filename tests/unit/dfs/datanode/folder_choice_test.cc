@@ -57,5 +57,12 @@ TEST(RecentMedian, ForgetsOldSamples) {
   EXPECT_EQ(median.Get(), Duration(milliseconds(1)));
 }
 
+TEST(JudgeSilence, NeedsBothTimeAndTheProbesOfAnotherFolder) {
+  EXPECT_EQ(JudgeSilence(std::chrono::seconds(9), 100), FolderResponse::kAnswers);
+  EXPECT_EQ(JudgeSilence(std::chrono::hours(1), 2), FolderResponse::kAnswers) << "the whole process may have been paused";
+  EXPECT_EQ(JudgeSilence(std::chrono::seconds(15), 3), FolderResponse::kLate);
+  EXPECT_EQ(JudgeSilence(std::chrono::seconds(60), 12), FolderResponse::kHangs);
+}
+
 }  // namespace
 }  // namespace tusk::dfs::datanode
