@@ -57,7 +57,7 @@ void AddNamesystemAttributes(const Core& core, JsonWriter& json) {
   json.Add("CapacityTotal", space.capacity, "CapacityUsed", space.used, "CapacityRemaining", space.remaining);
   json.Add("FilesTotal", meta.files + meta.directories, "BlocksTotal", meta.blocks);
   json.Add("MissingBlocks", core.blocks.missing(), "UnderReplicatedBlocks", core.blocks.under_replicated());
-  json.Add("NumLiveDataNodes", nodes.live(), "NumDeadDataNodes", nodes.size() - nodes.live());
+  json.Add("NumLiveDataNodes", nodes.live(), "NumDeadDataNodes", nodes.dead());
 }
 
 }  // namespace
@@ -106,7 +106,7 @@ std::string StatusJson(const Core& core, const RecentEvents& events, int64_t sta
     json.Add("component", "namenode", "cluster", std::to_string(core.options.cluster_id), "version", Version());
     json.Add("started_ms", started_ms, "epoch", core.options.epoch, "applied", meta.applied, "live_nodes", nodes.live());
     json.Add("active", core.leads(), "recovering", !core.recovered(), "group", RawJson{group});
-    json.Add("dead_nodes", nodes.size() - nodes.live(), "files", meta.files, "directories", meta.directories);
+    json.Add("dead_nodes", nodes.dead(), "files", meta.files, "directories", meta.directories);
     json.Add("blocks", meta.blocks, "under_replicated", core.blocks.under_replicated(), "over_replicated", counts.over, "missing",
              core.blocks.missing());
     json.Add("corrupt_replicas", core.blocks.blocks().CorruptReplicas());
@@ -119,7 +119,7 @@ std::string StatusJson(const Core& core, const RecentEvents& events, int64_t sta
       json.Object("name", refusal.node.name, "host", refusal.node.host, "reason", refusal.reason);
     });
     json.Array("nodes", [&] {
-      for (size_t i = 0; i < nodes.size(); ++i) ToJson(core, static_cast<NodeIndex>(i), json);
+      for (const NodeIndex node : nodes.Listed()) ToJson(core, node, json);
     });
     json.Array("events", events.newest_first(),
                [&](const RecentEvents::Event& event) { json.Object("ms", event.ms, "text", event.text); });
@@ -129,8 +129,8 @@ std::string StatusJson(const Core& core, const RecentEvents& events, int64_t sta
 std::vector<http::MonitoringTarget> DataNodesToMonitor(const Core& core) {
   std::vector<http::MonitoringTarget> targets;
   const NodeTable& nodes = core.blocks.nodes();
-  for (size_t i = 0; i < nodes.size(); ++i) {
-    const Node& node = nodes[static_cast<NodeIndex>(i)];
+  for (const NodeIndex index : nodes.Listed()) {
+    const Node& node = nodes[index];
     if (!node.live && node.order != NodeOrder::kInService) continue;
     targets.push_back({.job = "datanode", .pages = {node.info.host, node.info.http_port}, .node = node.info.name});
   }
@@ -185,15 +185,15 @@ void Gauges::Update(const Core& core) {
   set(moved_bytes_, core.blocks.balancer.moved_bytes());
   uint64_t slow = 0;
   uint64_t out_of_service = 0;
-  for (size_t i = 0; i < nodes.size(); ++i) {
-    const Node& node = nodes[static_cast<NodeIndex>(i)];
+  for (const NodeIndex index : nodes.Listed()) {
+    const Node& node = nodes[index];
     slow += node.slow ? 1 : 0;
     out_of_service += node.order == NodeOrder::kInService ? 0 : 1;
   }
   set(slow_, slow);
   set(out_of_service_, out_of_service);
   set(live_, nodes.live());
-  set(dead_, nodes.size() - nodes.live());
+  set(dead_, nodes.dead());
   set(capacity_, space.capacity);
   set(used_, space.used);
   set(remaining_, space.remaining);

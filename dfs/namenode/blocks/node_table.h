@@ -152,6 +152,10 @@ class NodeTable {
   const Node& operator[](NodeIndex index) const { return *nodes_[index]; }
   size_t size() const { return nodes_.size(); }
   size_t live() const;
+  // The nodes that operators see. A dead one is left out once another identity has its address, as after a reinstallation. What
+  // it held is still remembered, in case its disks return.
+  std::vector<NodeIndex> Listed() const;
+  size_t dead() const { return Listed().size() - live(); }
   size_t in_service() const;  // live, and without an order to leave
   bool IsLive(DataNodeId id) const;
   uint64_t LiveInstance(DataNodeId id) const;  // of the process; 0: the node is not live

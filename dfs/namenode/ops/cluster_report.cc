@@ -65,9 +65,9 @@ void FillNode(const Core& core, NodeIndex index, WireNode::Builder out) {
 }  // namespace
 
 Task<Status> Serve(Core& core, const CallContext&, Request<kClusterReport>, Reply<kClusterReport> reply) {
-  const NodeTable& table = core.blocks.nodes();
-  auto nodes = reply.initNodes(static_cast<unsigned>(table.size()));
-  for (unsigned i = 0; i < table.size(); ++i) FillNode(core, static_cast<NodeIndex>(i), nodes[i]);
+  const std::vector<NodeIndex> listed = core.blocks.nodes().Listed();
+  auto nodes = reply.initNodes(static_cast<unsigned>(listed.size()));
+  for (unsigned i = 0; i < nodes.size(); ++i) FillNode(core, listed[i], nodes[i]);
   const auto& counts = core.blocks.blocks().counts();
   reply.setBlocks(core.state->meta().blocks);
   reply.setUnderReplicated(core.blocks.under_replicated());

@@ -76,7 +76,7 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kMetaSave> request, R
   text.Line(std::to_string(meta.files + meta.directories) + " files and directories, " + std::to_string(meta.blocks) +
             " blocks = " + std::to_string(meta.files + meta.directories + meta.blocks) + " total filesystem objects");
   text.Line("Live Datanodes: " + std::to_string(core.blocks.nodes().live()));
-  text.Line("Dead Datanodes: " + std::to_string(core.blocks.nodes().size() - core.blocks.nodes().live()));
+  text.Line("Dead Datanodes: " + std::to_string(core.blocks.nodes().dead()));
   std::vector<BlockId> waiting, copied, corrupt;
   for (const std::set<BlockId>& queue : blocks.copy_queues()) waiting.insert(waiting.end(), queue.begin(), queue.end());
   for (const auto& [id, copy] : blocks.pending) copied.push_back(id);

@@ -45,10 +45,10 @@ Result<DataNodeId> FindNode(const Core& core, std::string_view asked) {
   std::vector<DataNodeId> matches;
   std::string known;
   const NodeTable& nodes = core.blocks.nodes();
-  for (size_t i = 0; i < nodes.size(); ++i) {
-    const DataNodeInfo& node = nodes[static_cast<NodeIndex>(i)].info;
+  for (const NodeIndex index : nodes.Listed()) {
+    const DataNodeInfo& node = nodes[index].info;
     if (Names(node, asked)) matches.push_back(node.id);
-    known += (i == 0 ? "" : ", ") + (node.name.empty() ? std::to_string(node.id.value()) : node.name);
+    known += (known.empty() ? "" : ", ") + (node.name.empty() ? std::to_string(node.id.value()) : node.name);
   }
   if (matches.empty()) {
     for (const auto& [id, record] : core.blocks.standing.admin_orders()) {

@@ -27,6 +27,20 @@ TEST_F(NodeAdmission, RefusesACloneUntilTheOriginalFallsSilent) {
   EXPECT_TRUE(Judge(From(1, "elsewhere", 9866, "/data", true)).ok());
 }
 
+TEST_F(NodeAdmission, ADeadNodeIsListedUntilAnotherHasItsAddress) {
+  nodes[0].live = false;
+  EXPECT_EQ(nodes.dead(), 1u);
+  nodes[1].info.host = nodes[0].info.host;
+  nodes.Reindex(1);
+  EXPECT_EQ(nodes.dead(), 1u) << "that is another port";
+  nodes[1].info.data_port = 9866;
+  EXPECT_EQ(nodes.dead(), 0u);
+  nodes[1].live = false;
+  EXPECT_EQ(nodes.Listed().front(), 1u);
+  nodes[0].live = true;
+  EXPECT_EQ(nodes.dead(), 0u) << "the old disks have returned";
+}
+
 TEST_F(NodeAdmission, TakesARestartedNodeAtOnce) {
   EXPECT_TRUE(Judge(From(1, "host1", 9866, "/moved", true)).ok());
   EXPECT_TRUE(Judge(From(1, "host1", 40000, "/data", true)).ok());
