@@ -34,7 +34,7 @@ void DiagnoseBlocks(const boost::json::object& status, std::vector<Finding>* fin
     findings->push_back({Severity::kCritical, "blocks-missing", Count(missing, "block"),
                          std::string(missing == 1 ? "has" : "have") + " no live replica: their files cannot be read",
                          because.empty() ? "all replicas are damaged, or on folders that have failed" : because,
-                         "tusk fsck /    (names the files)"});
+                         "tusk fsck / -includeSnapshots    (names the files)"});
   }
   if (few > missing) {
     const uint64_t copied = Blocks(status, "pending_replication");

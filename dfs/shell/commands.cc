@@ -60,7 +60,8 @@ int RunFsck(std::vector<std::string> args, const config::Config& config) {
                "whether the replicas are stored where the storage policies want them");
   app.add_option("--blockId", blocks, "the file and the replicas of these blocks instead, with spaces between")
       ->type_name("BLOCK");
-  app.add_flag("--includeSnapshots,--showprogress,--maintenance", accepted, "accepted: change nothing");
+  app.add_flag("--includeSnapshots", fsck.snapshots, "the files of each snapshot too, of the directories at or below PATH");
+  app.add_flag("--showprogress,--maintenance", accepted, "accepted: change nothing");
   app.add_flag("--json", fsck.json, "an object instead of text");
   const std::vector<std::string> known{"storagepolicies",
                                        "list-corruptfileblocks",

@@ -48,6 +48,19 @@ class FsckWalk {
   }
 
   Status Walk(const FileStatus& top) {
+    TUSK_TRY(WalkTree(top));
+    if (!options_.snapshots) return OkStatus();
+    is_in_snapshot_ = true;
+    TUSK_ASSIGN(const std::vector<SnapshottableDirectory> directories, fs_.SnapshottableDirectories());
+    for (const SnapshottableDirectory& directory : directories) {
+      if (!(directory.status.path + "/").starts_with(top.path == "/" ? top.path : top.path + "/")) continue;
+      TUSK_ASSIGN(const std::vector<SnapshotStatus> snapshots, fs_.Snapshots(directory.status.path));
+      for (const SnapshotStatus& snapshot : snapshots) TUSK_TRY(WalkTree(snapshot.status));
+    }
+    return OkStatus();
+  }
+
+  Status WalkTree(const FileStatus& top) {
     if (top.is_directory) {
       TUSK_TRY(Visit({top, {}}));
       return WalkLocated(fs_, top.path, [this](const LocatedFile& file) { return Visit(file); });
@@ -172,6 +185,10 @@ class FsckWalk {
       failed_ = true;
       err_ << "fsck: " << status.message() << '\n';
     };
+    if (is_in_snapshot_) {
+      return tell(
+          FailedPrecondition(file.status.path + " is left alone, because it is in a snapshot; see `tusk dfs -deleteSnapshot`"));
+    }
     if (file.status.under_construction) {
       return tell(FailedPrecondition(
           file.status.path + " is left alone, because it is still open; start its DataNodes, or give it up with `tusk dfs -rm`"));
@@ -204,6 +221,7 @@ class FsckWalk {
   std::string text_;
   JsonWriter json_{&text_, JsonKeys::kAlsoCamelCase};
   bool failed_ = false;
+  bool is_in_snapshot_ = false;
   std::optional<uint64_t> heard_epoch_;
 };
 

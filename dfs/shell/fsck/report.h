@@ -22,6 +22,7 @@ struct FsckOptions {
   bool storage_policies = false;
   bool open_files = false;    // count and show files that are being written
   bool list_corrupt = false;  // only the damaged blocks
+  bool snapshots = false;     // also walk each snapshot of the directories below the path
   bool json = false;
   bool remove = false, move = false;  // damaged files: delete them, copy what is left of them
   uint16_t default_replication = 3;

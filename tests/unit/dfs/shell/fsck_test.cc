@@ -114,6 +114,23 @@ TEST(Fsck, NamesMissingAndCorruptBlocksAndAnswersFour) {
   EXPECT_THAT(outcome.out, HasSubstr("Corrupt blocks:\t\t1\n"));
 }
 
+TEST(Fsck, FindsAFileThatOnlyASnapshotHasWhenAsked) {
+  testing::FakeFileSystem fs(SmallBlocks());
+  fs.Put("/kept/ledger", "x");
+  fs.Put("/kep/other", "x");
+  fs.EditBlocks("/kept/ledger", [](auto& blocks) { blocks[0].locations.clear(); });
+  ASSERT_TRUE(fs.AllowSnapshots("/kept", true).ok());
+  ASSERT_TRUE(fs.CreateSnapshot("/kept", "monday").ok());
+  ASSERT_TRUE(fs.Delete("/kept/ledger", false, Trash::kSkip).ok());
+  EXPECT_EQ(Check(fs, "/").code, 0);
+  EXPECT_EQ(Check(fs, "/kep", {.snapshots = true}).code, 0);
+  for (const char* const top : {"/", "/kept"}) {
+    const Outcome outcome = Check(fs, top, {.snapshots = true});
+    EXPECT_EQ(outcome.code, 4);
+    EXPECT_THAT(outcome.out, HasSubstr("/kept/.snapshot/monday/ledger: MISSING 1 blocks"));
+  }
+}
+
 TEST(Fsck, ShowsFilesBlocksLocationsAndRacksWhenAsked) {
   testing::FakeFileSystem fs(SmallBlocks());
   fs.Put("/d/f", "hello");
