@@ -91,8 +91,8 @@ void FolderCare::Serve(size_t index) {
   scrubber.Save().ok();
 }
 
-void FolderCare::Probe(size_t index) {
-  folders_.CheckFolder(index).ok();
+void FolderCare::Probe(size_t index, bool is_periodic) {
+  folders_.CheckFolder(index, is_periodic).ok();
   size_t failed = 0, slow = 0;
   for (const auto& folder : folders_.Figures()) {
     failed += folder.failure.ok() ? 0 : 1;
@@ -107,10 +107,11 @@ bool FolderCare::Wait(size_t index, Duration duration) {
   Folder& folder = all_[index];
   std::unique_lock lock(mutex_);
   while (!stopping_) {
-    if (folder.look || TimeNow() >= folder.next_probe) {
+    const bool is_due = TimeNow() >= folder.next_probe;
+    if (folder.look || is_due) {
       folder.look = false;
       lock.unlock();
-      Probe(index);
+      Probe(index, is_due);
       lock.lock();
       folder.next_probe = TimeNow() + options_.probe_interval;
       continue;

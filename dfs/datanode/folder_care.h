@@ -51,7 +51,7 @@ class FolderCare {
     std::thread thread;
   };
   void Serve(size_t index);
-  void Probe(size_t index);
+  void Probe(size_t index, bool is_periodic);
   bool Wait(size_t index, Duration duration);  // probing meanwhile; false: stop
   void Balance();
   bool Sleep(Duration duration);

@@ -12,6 +12,7 @@
 #include "dfs/datanode/hadoop/transfer_stream.h"
 #include "dfs/datanode/pipeline/block_copier.h"
 #include "dfs/datanode/pipeline/block_receiver.h"
+#include "dfs/datanode/pipeline/block_sender.h"
 #include "dfs/datanode/pipeline/data_service.h"
 #include "dfs/datanode/pipeline/wire_reply.h"
 #include "dfs/hadoop_rpc/block_messages.h"

@@ -138,21 +138,21 @@ void DataFolders::TakeOut(size_t index, const Status& reason) {
   }
 }
 
-Status DataFolders::CheckFolder(size_t index) {
+Status DataFolders::CheckFolder(size_t index, bool is_periodic) {
   Folder& folder = folders_[index];
   if (!folder.in_use) return OkStatus();
   const auto took = ProbeFolder(*folder.disk, folder.store->layout(), identity_->node());
   if (took.ok()) {
     folder.sync_time.Add(*took);
     folder.store->identity().SaveLastGeneration(identity_->last_generation()).ok();  // the next probe tries again
-    NoteProbePassed(index);
+    NoteProbePassed(index, is_periodic);
     return OkStatus();
   }
   TakeOut(index, took.status());
   return took.status();
 }
 
-void DataFolders::NoteProbePassed(size_t index) {
+void DataFolders::NoteProbePassed(size_t index, bool is_periodic) {
   std::vector<size_t> hung;
   {
     std::lock_guard lock(failures_mutex_);
@@ -160,6 +160,7 @@ void DataFolders::NoteProbePassed(size_t index) {
     folders_[index].probed_at = now;
     folders_[index].probes_of_others.clear();
     folders_[index].is_late = false;
+    if (!is_periodic) return;
     for (size_t i = 0; i < folders_.size(); ++i) {
       if (i == index || !in_use(i)) continue;
       const FolderResponse response = JudgeSilence(now - folders_[i].probed_at, ++folders_[i].probes_of_others[index]);

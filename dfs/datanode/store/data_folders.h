@@ -100,7 +100,8 @@ class DataFolders {
   size_t size() const { return folders_.size(); }
   std::vector<FolderFigures> Figures() const;
   // Writes, syncs and removes a small file in the folder, and compares its identity; takes it out of use if that fails.
-  Status CheckFolder(size_t index);
+  // The periodic checks also measure the silence of the other folders.
+  Status CheckFolder(size_t index, bool is_periodic = false);
   // Moves a finalized replica to a folder of this type, unless it lies on one: replica_move.h. kNoSpace: none has room for it.
   Status Relocate(const Block& block, StorageType storage, const std::function<Status(uint64_t)>& pace);
   // Null when the folder is out of use.
@@ -128,7 +129,7 @@ class DataFolders {
   Status OpenFolders();
   bool in_use(size_t index) const { return folders_[index].in_use; }
   void TakeOut(size_t index, const Status& reason);
-  void NoteProbePassed(size_t index);
+  void NoteProbePassed(size_t index, bool is_periodic);
   size_t failed_count() const;
   std::vector<bool> SlowFolders() const;
   BlockStore* Find(BlockId id) const;
