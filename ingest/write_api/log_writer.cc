@@ -48,7 +48,9 @@ Status LogWriter::Write(std::span<const Request> group, std::vector<Answer>* ans
   CHECK(segment_ != nullptr);
   const uint64_t offset = segment_->position();
   CHECK_LE(offset, UINT32_MAX) << "a position in the row log has 32 bits for the offset";
-  const int64_t now_ms = clock_.WallMillis();
+  // The next writer may run on another machine, so the log's times are those of the NameNode's clock.
+  const int64_t now_ms =
+      segment_->file().modified_ms + std::chrono::floor<std::chrono::milliseconds>(clock_.Now() - begun_).count();
   std::vector<rowlog::Record> records;
   for (const Request& request : group) {
     const auto* const append = std::get_if<Append>(&request);
@@ -148,7 +150,6 @@ Status LogWriter::BeginSegment(bool has_log) {
   CHECK(segment_ == nullptr) << "a row log has only one open segment";
   dfs::FileSystem& files = *options_.files;
   if (!FitsStill(shape_, table_->metadata)) streams_.ForgetHiddenRows();
-  streams_.ForgetUnusedSince(clock_.WallMillis() - options_.stream_expiry.count());
   shape_ = table_->metadata;
   if (schema_->keeps_dead_letters)
     TUSK_TRY(rowlog::OpenDeadLetters(files, options_.folder, shape_.id, options_.owner, options_.format).status());
@@ -158,6 +159,9 @@ Status LogWriter::BeginSegment(bool has_log) {
   while (file.status().code() == Code::kAlreadyExists || file.status().code() == Code::kLeaseConflict)
     file = files.Create(rowlog::SegmentPath(log(), ++number_), {.create_parents = false, .bytes_follow = true, .durable = true});
   TUSK_TRY(file.status());
+  begun_ = clock_.Now();
+  // Both clocks must agree that a stream has expired, as in dfs/client/expiry_time.h.
+  streams_.ForgetUnusedSince(std::min(clock_.WallMillis(), (*file)->file().modified_ms) - options_.stream_expiry.count());
   std::string line;
   tables::AppendLine(shape_, &line);
   TUSK_TRY(rowlog::WriteFrame(**file, std::vector<rowlog::Record>{rowlog::Shape{line}}));
@@ -167,7 +171,6 @@ Status LogWriter::BeginSegment(bool has_log) {
   if (!has_log) marks.push_back({rowlog::kFlushedMark, rowlog::PositionOf(number_, (*file)->position())});
   TUSK_TRY(CommitMarks(std::move(marks)));
   segment_ = std::move(*file);
-  begun_ = clock_.Now();
   has_rows_ = false;
   ++written_bytes_;  // what earlier segments have is to be flushed
   return OkStatus();

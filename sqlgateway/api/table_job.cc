@@ -122,7 +122,7 @@ class WriteProgram final : public mr::JobProgram {
   Status Write(dfs::FileSystem& fs, const mr::Context& context, mr::Emitter& to, const Job& job) const {
     TUSK_ASSIGN(const auto warehouse, OpenWarehouse(fs, context));
     TableWriter writer(*warehouse, {Argument(context, table_argument::kSchema), Argument(context, table_argument::kName)},
-                       columns_, context.task().attempt + "-" + std::to_string(SecureRandom64()));
+                       columns_, std::to_string(SecureRandom64()) + "-" + context.task().attempt);
     mr::Emitter rows(mr::Framing::kText, kRowBufferBytes, writer);
     TUSK_TRY(job(rows));
     TUSK_TRY(rows.Flush());

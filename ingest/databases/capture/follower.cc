@@ -7,6 +7,7 @@
 
 #include "common/base/clock.h"
 #include "common/base/try.h"
+#include "dfs/client/expiry_time.h"
 #include "ingest/databases/capture/history_rules.h"
 #include "sqlgateway/storage/tables/checkpoint.h"
 
@@ -205,8 +206,10 @@ void Follower::VacuumIfDue() {
   sql::catalog::Catalog& catalog = with_.warehouse.catalog();
   const std::chrono::milliseconds retention = ShortestRetention(catalog, changed_since_vacuum_);
   next_vacuum_ = SteadyClock::now() + std::clamp<std::chrono::milliseconds>(retention, kVacuumInterval / 10, kVacuumInterval);
-  WarnOfMaintenance(with_.directory,
-                    DeleteUnusedStates(catalog.files(), with_.directory, Clock::System().WallMillis() - retention.count()));
+  const Result<int64_t> now_ms = dfs::ExpiryTime(catalog.files(), with_.directory, Clock::System().WallMillis());
+  WarnOfMaintenance(with_.directory, now_ms.ok()
+                                         ? DeleteUnusedStates(catalog.files(), with_.directory, *now_ms - retention.count())
+                                         : now_ms.status());
   if (changed_since_vacuum_.empty()) return;
   vacuum_ = std::async(std::launch::async, [files = catalog.shared_files(), path = catalog.warehouse(),
                                             directory = with_.directory, folders = std::exchange(changed_since_vacuum_, {})] {

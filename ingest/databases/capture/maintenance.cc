@@ -5,9 +5,11 @@
 #include "common/base/clock.h"
 #include "common/base/random.h"
 #include "common/base/try.h"
+#include "dfs/client/expiry_time.h"
 #include "ingest/databases/capture/change_files.h"
 #include "sqlgateway/execution/warehouse/commit.h"
 #include "sqlgateway/execution/warehouse/compaction.h"
+#include "sqlgateway/storage/tables/log_names.h"
 #include "sqlgateway/storage/tables/row_count.h"
 #include "sqlgateway/storage/tables/vacuum.h"
 
@@ -37,7 +39,8 @@ Status CompactTable(warehouse::Context& context, const std::string& folder, std:
 
 Status VacuumTable(sql::catalog::Catalog& catalog, const std::string& folder) {
   TUSK_ASSIGN(const tables::SnapshotPtr table, catalog.Snapshot(folder));
-  TUSK_TRY(DeleteExpiredChangeFiles(catalog.files(), folder, table->metadata, Clock::System().WallMillis()));
+  TUSK_ASSIGN(const int64_t now_ms, dfs::ExpiryTime(catalog.files(), tables::LogFolder(folder), Clock::System().WallMillis()));
+  TUSK_TRY(DeleteExpiredChangeFiles(catalog.files(), folder, table->metadata, now_ms));
   return tables::Vacuum(catalog.files(), folder, catalog.format(), {}).status();
 }
 

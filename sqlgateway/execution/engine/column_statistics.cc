@@ -7,6 +7,7 @@
 #include <duckdb/storage/statistics/numeric_stats.hpp>
 #include "sqlgateway/execution/engine/file_index.h"
 #include "sqlgateway/execution/engine/types.h"
+#include "sqlgateway/storage/tables/data_file_names.h"
 #include "sqlgateway/storage/tables/file_stats.h"
 
 namespace tusk::sql::engine {
@@ -14,15 +15,6 @@ namespace {
 
 // The statistics are parsed again for each version of a table, and one of many files may be asked for a single partition.
 constexpr size_t kMaxFilesWithStatistics = 128;
-
-// Tusk's names begin with "part-" and a random number of 64 bits. Other writers put a number of five digits there.
-bool IsWrittenByTusk(const tables::DataFile& file) {
-  constexpr std::string_view kPrefix = "part-";
-  constexpr size_t kMinDigits = 10;
-  const std::string_view name = std::string_view(file.path).substr(file.path.rfind('/') + 1);
-  const size_t end = name.find_first_not_of("0123456789", kPrefix.size());
-  return name.starts_with(kPrefix) && end != name.npos && name[end] == '-' && end >= kPrefix.size() + kMinDigits;
-}
 
 std::optional<duckdb::Value> BoundOfType(const std::optional<std::string>& text, const duckdb::LogicalType& type) {
   if (!text) return std::nullopt;
@@ -50,7 +42,7 @@ ColumnStatistics StatisticsOfColumns(const tables::Snapshot& snapshot) {
   const std::vector<tables::Field>& fields = snapshot.metadata.fields;
   ColumnStatistics all(fields.size());
   if (snapshot.files.empty() || snapshot.files.size() > kMaxFilesWithStatistics ||
-      !std::ranges::all_of(snapshot.files, IsWrittenByTusk))
+      !std::ranges::all_of(snapshot.files, tables::IsNamedByTusk, &tables::DataFile::path))
     return all;
   std::vector<tables::FileStats> files;
   for (const tables::DataFile& file : snapshot.files) files.push_back(tables::ReadStats(file, fields));

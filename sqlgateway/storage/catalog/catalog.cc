@@ -8,6 +8,7 @@
 #include "common/base/nearest.h"
 #include "common/base/random.h"
 #include "common/base/try.h"
+#include "dfs/client/expiry_time.h"
 #include "dfs/protocol/directory_owner.h"
 #include "mapreduce/distcp/parallel.h"
 #include "sqlgateway/storage/catalog/file_names.h"
@@ -102,7 +103,10 @@ Status Catalog::KeepTemporary() {
   const std::string folder = FolderOf(std::string(kTemporary));
   const int64_t now_ms = Clock::System().WallMillis();
   TUSK_ASSIGN(const dfs::FileStatus status, files_->Stat(folder));
-  return now_ms - status.modified_ms < kDayMillis ? OkStatus() : files_->SetTimes(folder, now_ms, now_ms);
+  if (std::abs(now_ms - status.modified_ms) < kDayMillis) return OkStatus();
+  // The time is the NameNode's alone. By a clock that is behind, the directory would look abandoned at once.
+  TUSK_ASSIGN(const int64_t used_ms, dfs::ExpiryTime(*files_, folder, INT64_MAX));
+  return files_->SetTimes(folder, used_ms, used_ms);
 }
 
 Status Catalog::DropTemporary() {

@@ -11,7 +11,6 @@
 #include <set>
 #include <thread>
 
-#include "common/base/clock.h"
 #include "common/base/random.h"
 #include "common/base/try.h"
 #include "sqlgateway/storage/tables/checkpoint.h"
@@ -42,18 +41,22 @@ class TableCommit {
 
   // The entry, under a name that nobody reads; again where it must tell a later time than a version that has come since.
   Status Write() {
-    const int64_t now_ms = std::max(Clock::System().WallMillis(), tells_time_ ? seen_ms_ + 1 : 0);
     if (!unfinished_.empty() && (!tells_time_ || written_ms_ > seen_ms_)) return OkStatus();
-    TUSK_ASSIGN(const std::string lines, change_.only_checks ? std::string() : CommitText(change_, author_, now_ms));
+    // A table that cannot be made leaves no folder.
+    if (change_.base == nullptr) TUSK_TRY(CommitText(change_, author_, 0).status());
     const std::string name = unfinished_.empty() ? UnfinishedName() : unfinished_;
     // Only a new table makes its folder: one that was dropped stays away.
-    const Status written = dfs::WriteWholeFile(fs_, LogFolder(change_.folder) + "/" + name, lines,
-                                               {.overwrite = true, .create_parents = change_.base == nullptr, .durable = true});
-    if (written.code() == Code::kNotFound) return NotFound(change_.folder + " is no table any more");
-    if (!written.ok()) return written.WithContext("cannot write to the log of " + change_.folder);
+    const auto entry = fs_.Create(
+        LogFolder(change_.folder) + "/" + name,
+        {.overwrite = true, .create_parents = change_.base == nullptr, .bytes_follow = !change_.only_checks, .durable = true});
+    if (!entry.ok()) return WriteError(entry.status());
     unfinished_ = name;
-    written_ms_ = now_ms;
-    return OkStatus();
+    // VACUUM compares the times of removals with the NameNode's clock, so they are taken from it.
+    written_ms_ = std::max((*entry)->file().modified_ms, tells_time_ ? seen_ms_ + 1 : 0);
+    TUSK_ASSIGN(const std::string lines, change_.only_checks ? std::string() : CommitText(change_, author_, written_ms_));
+    Status written = (*entry)->Write(lines);
+    if (written.ok()) written = (*entry)->Close();
+    return written.ok() ? written : WriteError(written);
   }
 
   // What others have committed, and whether this commit is among it. kAborted, kAlreadyExists: it cannot be put on top.
@@ -128,6 +131,11 @@ class TableCommit {
   const Change& change() const { return change_; }
 
  private:
+  Status WriteError(const Status& status) const {
+    if (status.code() == Code::kNotFound) return NotFound(change_.folder + " is no table any more");
+    return status.WithContext("cannot write to the log of " + change_.folder);
+  }
+
   std::string FolderAfter(const std::vector<dfs::RenameStep>& moves) const {
     std::string folder = change_.folder;
     for (const dfs::RenameStep& move : moves) {

@@ -1,7 +1,8 @@
 // A file is deleted only if all of this is proven:
 //  - It is a closed, regular file in a directory of this table, and that directory is not the root of another table.
 //  - It is a data file: the log has removed it, or its name is that of a Parquet file or a deletion vector.
-//    In _change_data, its name is that of a Parquet file.
+//    In _change_data, its name is that of a Parquet file. Unless a user has asked, a Parquet file's name must be one of Tusk's.
+//  - It is old enough by the NameNode's clock, and by this machine's.
 //  - No version within the retention period refers to it. Files are compared by inode, since a file has many spellings.
 // Any failure to list a directory, read the log or find a live file ends the run before the first deletion.
 #include "sqlgateway/storage/tables/vacuum.h"
@@ -13,8 +14,10 @@
 
 #include "common/base/clock.h"
 #include "common/base/try.h"
+#include "dfs/client/expiry_time.h"
 #include "dfs/protocol/path.h"
 #include "sqlgateway/storage/tables/checkpoint.h"
+#include "sqlgateway/storage/tables/data_file_names.h"
 #include "sqlgateway/storage/tables/deletion_vector.h"
 #include "sqlgateway/storage/tables/file_addresses.h"
 #include "sqlgateway/storage/tables/log_reader.h"
@@ -72,7 +75,7 @@ Result<LoggedPaths> ReadLoggedPaths(dfs::FileSystem& fs, const std::string& fold
   TUSK_ASSIGN(const ListedPlan listed, PlanFromHint(fs, folder, snapshot.version));
   const auto take = [&](const CommitEntry& entry) -> Status {
     for (const Removal& removal : entry.removed) {
-      const bool has_expired = removal.deleted_ms < retained_since_ms;
+      const bool has_expired = removal.deleted_ms <= retained_since_ms;
       // The removal of another cluster's file proves nothing about the file that has the same path here.
       if (has_expired && !CheckAddresses(fs, removal.file).ok()) continue;
       TUSK_TRY(AddLoggedPaths(fs, folder, removal.file, has_expired ? &paths.expired : &paths.retained));
@@ -98,8 +101,9 @@ Result<LoggedPaths> ReadLoggedPaths(dfs::FileSystem& fs, const std::string& fold
 // "_delta_log" and what is not finished; a partition may be "_column=value".
 bool IsHidden(std::string_view name) { return (name.starts_with('_') || name.starts_with('.')) && name.find('=') == name.npos; }
 
-bool HasDataFileName(std::string_view name) {
-  return name.ends_with(".parquet") || (name.starts_with("deletion_vector_") && name.ends_with(".bin"));
+bool HasDataFileName(std::string_view name, const VacuumOptions& options) {
+  if (name.ends_with(".parquet")) return options.deletes_foreign_files || IsNamedByTusk(name);
+  return name.starts_with("deletion_vector_") && name.ends_with(".bin");
 }
 
 // A subdirectory is the table's if it is named after a partition column, or if the log names a file below it.
@@ -168,12 +172,12 @@ Result<int64_t> RetentionOf(const Metadata& metadata, const VacuumOptions& optio
 }
 
 Result<std::vector<dfs::FileStatus>> FindUnreferencedFiles(dfs::FileSystem& fs, const std::string& location,
-                                                           const CheckpointFormat& format, const VacuumOptions& options) {
+                                                           const CheckpointFormat& format, const VacuumOptions& options,
+                                                           int64_t now_ms) {
   TUSK_ASSIGN(const std::string folder, dfs::NormalizePath(location));
   TUSK_ASSIGN(const SnapshotPtr before, Latest(fs, folder, format));
   TUSK_TRY(CheckWritable(before->protocol, before->metadata, {}));
   TUSK_ASSIGN(const int64_t kept_ms, RetentionOf(before->metadata, options));
-  const int64_t now_ms = options.now_ms.value_or(Clock::System().WallMillis());
   TUSK_ASSIGN(LoggedPaths logged, ReadLoggedPaths(fs, folder, format, *before, now_ms - kept_ms));
   FilesByPath listed;
   TUSK_TRY(ListTableFiles(fs, folder, true, logged, &listed));
@@ -188,18 +192,29 @@ Result<std::vector<dfs::FileStatus>> FindUnreferencedFiles(dfs::FileSystem& fs, 
   for (const auto& [path, file] : listed) {
     const bool was_removed = logged.expired.contains(path);
     if (in_use.contains(file.inode.value()) || file.under_construction) continue;
-    if (!was_removed && !HasDataFileName(dfs::PathName(path))) continue;
+    if (!was_removed && !HasDataFileName(dfs::PathName(path), options)) continue;
     // A file that the log does not know may belong to an open transaction, however short the table's retention period is.
-    if (file.modified_ms < now_ms - (was_removed ? kept_ms : std::max(kept_ms, kWeekMillis))) unreferenced.push_back(file);
+    if (file.modified_ms <= now_ms - (was_removed ? kept_ms : std::max(kept_ms, kWeekMillis))) unreferenced.push_back(file);
   }
   return unreferenced;
+}
+
+// Reading the NameNode's clock changes the namespace, so it is read only if this machine's clock finds something to delete.
+Result<std::vector<dfs::FileStatus>> FindExpiredFiles(dfs::FileSystem& fs, const std::string& folder,
+                                                      const CheckpointFormat& format, const VacuumOptions& options) {
+  const int64_t local_ms = options.now_ms.value_or(Clock::System().WallMillis());
+  TUSK_ASSIGN(std::vector<dfs::FileStatus> files, FindUnreferencedFiles(fs, folder, format, options, local_ms));
+  if (files.empty()) return files;
+  TUSK_ASSIGN(const int64_t now_ms, dfs::ExpiryTime(fs, LogFolder(folder), local_ms));
+  if (now_ms == local_ms) return files;
+  return FindUnreferencedFiles(fs, folder, format, options, now_ms);
 }
 
 }  // namespace
 
 Result<Vacuumed> Vacuum(dfs::FileSystem& fs, const std::string& folder, const CheckpointFormat& format,
                         const VacuumOptions& options) {
-  const auto unreferenced = FindUnreferencedFiles(fs, folder, format, options);
+  const auto unreferenced = FindExpiredFiles(fs, folder, format, options);
   if (!unreferenced.ok()) return unreferenced.status().WithContext("VACUUM has deleted nothing in " + folder);
   Vacuumed vacuumed;
   for (const dfs::FileStatus& file : *unreferenced) {

@@ -17,7 +17,9 @@ struct VacuumOptions {
   // delta.deletedFileRetentionDuration, or 7 days.
   std::optional<int64_t> kept_ms{};
   bool dry_run = false;
-  std::optional<int64_t> now_ms{};  // nothing: the clock
+  // Also data files that the log does not know and that Tusk has not written. Only a user's own VACUUM may ask for that.
+  bool deletes_foreign_files = false;
+  std::optional<int64_t> now_ms{};  // by this machine's clock; nothing: that clock is read
 };
 struct Vacuumed {
   std::vector<std::string> paths;  // deleted, or those that would be

@@ -2,6 +2,7 @@
 
 #include "common/base/clock.h"
 #include "common/base/try.h"
+#include "dfs/client/expiry_time.h"
 #include "dfs/protocol/path.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
 #include "sqlgateway/execution/warehouse/unflushed_rows.h"
@@ -25,7 +26,7 @@ constexpr int64_t kWeekMillis = int64_t{7} * 24 * 3600 * 1000;
 Status VacuumTable(Work& work, const dialect::Name& name) {
   TUSK_ASSIGN(const catalog::Relation table, work.names.GetTable(name));
   TUSK_TRY(work.names.Snapshot(table).status());
-  TUSK_TRY(tables::Vacuum(work.catalog.files(), table.folder, work.catalog.format(), {}).status());
+  TUSK_TRY(tables::Vacuum(work.catalog.files(), table.folder, work.catalog.format(), {.deletes_foreign_files = true}).status());
   const auto target = warehouse::OpenTarget(work, name);
   const Status compacted = target.ok() ? CompactSmallFiles(work, *target, target->snapshot->files) : target.status();
   if (!warehouse::IsOutOfSpace(compacted)) return compacted;
@@ -55,7 +56,8 @@ Result<std::set<std::string>> FoldersOfSequences(Work& work) {
 // Of transactions and sessions whose process was killed. One that is still open may use such a place, so they stay as long as data files that no log names.
 Status DeleteHiddenPlaces(Work& work) {
   dfs::FileSystem& files = work.catalog.files();
-  const int64_t now_ms = Clock::System().WallMillis(), before_ms = now_ms - kWeekMillis;
+  TUSK_ASSIGN(const int64_t now_ms, dfs::ExpiryTime(files, work.catalog.warehouse(), Clock::System().WallMillis()));
+  const int64_t before_ms = now_ms - kWeekMillis;
   for (const catalog::Schema& schema : work.names.Schemas()) {
     TUSK_ASSIGN(const auto entries, files.List(work.catalog.FolderOf(schema.name)));
     for (const dfs::FileStatus& entry : entries) {

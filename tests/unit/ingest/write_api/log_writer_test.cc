@@ -162,12 +162,25 @@ TEST_F(RowLog, ACommitOfMoreThanTheEngineHoldsIsMoved) {
 }
 
 TEST_F(RowLog, StreamsExpire) {
+  const auto advance = [this](std::chrono::hours time) {
+    house_.clock.Advance(time);
+    house_.files->SetNow(house_.clock.WallMillis());
+  };
+  advance(std::chrono::hours(0));
   LogWriter writer = house_.NewWriter();
   Warehouse::Ask(writer, Create{kOne});
-  house_.clock.Advance(std::chrono::hours(71));
+  advance(std::chrono::hours(71));
   EXPECT_FALSE(Refused(writer, Get{kOne}));
-  house_.clock.Advance(std::chrono::hours(2));
+  advance(std::chrono::hours(2));
   EXPECT_EQ(Refused(writer, Get{kOne}), Refusal::Kind::kNotFound);
+}
+
+TEST_F(RowLog, AServerWhoseClockIsAheadExpiresNoStream) {
+  house_.files->SetNow(house_.clock.WallMillis());
+  LogWriter first = house_.NewWriter(), second = house_.NewWriter();
+  Warehouse::Ask(first, Create{kOne});
+  house_.clock.Advance(std::chrono::days(30));
+  EXPECT_FALSE(Refused(second, Get{kOne}));
 }
 
 // Clients repeat a request until it has an answer; the file system fails at any step, and servers come and go.

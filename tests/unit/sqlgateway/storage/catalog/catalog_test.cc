@@ -73,6 +73,14 @@ TEST_F(CatalogTest, HasTemporaryRelationsWhereNoSchemaIs) {
   EXPECT_FALSE(files_->Has("/warehouse/" + folder));
 }
 
+TEST_F(CatalogTest, MarksTemporaryRelationsAsUsedByTheNameNodesClock) {
+  constexpr int64_t kLaterMillis = 1'700'500'000'000;
+  const std::string folder = "/warehouse/" + catalog_.MakeTemporary().value();
+  files_->SetNow(kLaterMillis);
+  ASSERT_TRUE(catalog_.KeepTemporary().ok());
+  EXPECT_EQ(files_->Stat(folder)->modified_ms, kLaterMillis);
+}
+
 TEST(IsLeftOver, KnowsWhatNobodyUsesForAWeek) {
   constexpr int64_t kDay = 24 * 3600 * 1000;
   dfs::FileStatus folder;

@@ -2,7 +2,6 @@
 
 #include <gtest/gtest.h>
 
-#include "common/base/clock.h"
 #include "sqlgateway/storage/tables/deletion_vector_writer.h"
 #include "tests/harness/fake_file_system.h"
 #include "tests/unit/sqlgateway/storage/tables/example_table.h"
@@ -37,16 +36,20 @@ class VacuumTest : public ::testing::Test {
     ASSERT_TRUE(Commit(fs_, {change}, "add " + path, "ann", format_).ok());
   }
   void Remove(const std::string& path) {
+    fs_.SetNow(now_ms_);
     ASSERT_TRUE(
         Commit(fs_, {Removing(kDusty, Latest(fs_, kDusty, format_).value(), path)}, "remove " + path, "ann", format_).ok());
   }
   Result<Vacuumed> Run(int64_t later_ms = kHour, const std::string& folder = kDusty) {
-    return Vacuum(fs_, folder, format_, {.now_ms = now_ms_ + later_ms});
+    fs_.SetNow(now_ms_ + later_ms);
+    auto vacuumed = Vacuum(fs_, folder, format_, {.deletes_foreign_files = true, .now_ms = now_ms_ + later_ms});
+    fs_.SetNow(now_ms_ - 30 * kDay);
+    return vacuumed;
   }
 
   testing::FakeFileSystem fs_;
   const CheckpointFormat format_ = TextCheckpoints(fs_);
-  const int64_t now_ms_ = Clock::System().WallMillis();  // removals are stamped with it
+  const int64_t now_ms_ = 1'600'000'000'000;  // years behind the clock of the process that commits
 };
 
 TEST_F(VacuumTest, KeepsTheChangeFilesOfRetainedVersions) {
@@ -72,6 +75,7 @@ TEST_F(VacuumTest, DeletesAReplacedDeletionVectorButNotItsDataFile) {
   change.readded = change.base->files;
   change.readded.front().deletion_vector = newer.Add({{0, 30}});
   Put({newer.name()});
+  fs_.SetNow(now_ms_);
   ASSERT_TRUE(Commit(fs_, {change}, "hide", "ann", format_).ok());
   EXPECT_EQ(Run()->paths, Names{});
   EXPECT_EQ(Run(8 * kDay)->paths, Names{kDusty + "/" + kVectorFile});
@@ -87,7 +91,7 @@ TEST_F(VacuumTest, DeletesOldFilesThatNoVersionNeeds) {
   Put({"being-written.parquet"});
 
   const Names orphans{kDusty + "/b=1/orphan.parquet", kDusty + "/deletion_vector_1.bin", kDusty + "/orphan.parquet"};
-  const auto found = Vacuum(fs_, kDusty, format_, {.dry_run = true, .now_ms = now_ms_ + kHour});
+  const auto found = Vacuum(fs_, kDusty, format_, {.dry_run = true, .deletes_foreign_files = true, .now_ms = now_ms_ + kHour});
   ASSERT_TRUE(found.ok()) << found.status();
   EXPECT_EQ(found->paths, orphans);
   EXPECT_EQ(found->bytes, 15);
@@ -197,6 +201,48 @@ TEST_F(VacuumTest, KeepsFilesOfOpenTransactionsUnderAShortRetentionPeriod) {
   Add("removed.parquet");
   Remove("removed.parquet");
   EXPECT_EQ(Run()->paths, Names{kDusty + "/removed.parquet"});
+}
+
+TEST_F(VacuumTest, OneClockThatIsAheadDeletesNothing) {
+  Create(kDusty);
+  fs_.SetNow(now_ms_);
+  Put({"removed.parquet", "part-12345678901234-1-0.parquet"});
+  Add("removed.parquet");
+  Remove("removed.parquet");
+  const Names before = fs_.AllPaths();
+  EXPECT_EQ(Vacuum(fs_, kDusty, format_, {.now_ms = now_ms_ + 30 * kDay})->paths, Names{});
+  fs_.SetNow(now_ms_ + 30 * kDay);
+  EXPECT_EQ(Vacuum(fs_, kDusty, format_, {.now_ms = now_ms_})->paths, Names{});
+  EXPECT_EQ(fs_.AllPaths(), before);
+  EXPECT_EQ(Vacuum(fs_, kDusty, format_, {.now_ms = now_ms_ + 30 * kDay})->paths.size(), 2);
+}
+
+TEST_F(VacuumTest, ARemovalExpiresByTheNameNodesClockAndNotByItsWriters) {
+  Create(kDusty);
+  Put({"removed.parquet"});
+  Add("removed.parquet");
+  Remove("removed.parquet");
+  EXPECT_EQ(Run(6 * kDay)->paths, Names{});
+  EXPECT_EQ(Run(8 * kDay)->paths, Names{kDusty + "/removed.parquet"});
+}
+
+TEST_F(VacuumTest, ReadsTheNameNodesClockAboveAFullQuota) {
+  Create(kDusty);
+  Put({"orphan.parquet"});
+  fs_.SetFault([](std::string_view operation, const std::string& path) {
+    return operation == "mkdirs" && path.starts_with(kDusty) ? Status(Code::kQuotaExceeded, "full") : OkStatus();
+  });
+  EXPECT_EQ(Run()->paths, Names{kDusty + "/orphan.parquet"});
+}
+
+TEST_F(VacuumTest, UnaskedItDeletesOnlyWhatTheLogHasRemovedOrTuskHasWritten) {
+  Create(kDusty);
+  Put({"adopted.parquet", "november.parquet", "part-00000-a1.parquet", "part-12345678901234-1-0.parquet"});
+  Add("adopted.parquet");
+  Remove("adopted.parquet");
+  fs_.SetNow(now_ms_ + 8 * kDay);
+  EXPECT_EQ(Vacuum(fs_, kDusty, format_, {.now_ms = now_ms_ + 8 * kDay})->paths,
+            (Names{kDusty + "/adopted.parquet", kDusty + "/part-12345678901234-1-0.parquet"}));
 }
 
 }  // namespace
