@@ -210,11 +210,15 @@ std::vector<std::string> ExpiredLogFiles(const std::vector<LogFile>& files, int6
     if (file.log.kind == LogName::Kind::kCheckpoint && file.log.version <= needed)
       checkpoint = std::max(checkpoint, file.log.version);
   }
+  // A writer that has stalled since then may be about to take the name of a version that is deleted here, and nobody would read its
+  // commit. So its entry goes too, and its name sorts first.
+  const int64_t stalled_ms = checkpoint < 0 ? INT64_MIN : cutoff_ms;
   std::vector<std::string> expired;
   for (const LogFile& file : files) {
     const bool unfinished = file.log.kind == LogName::Kind::kUnfinished;
     const int64_t first_kept = file.log.kind == LogName::Kind::kCompacted ? checkpoint + 1 : checkpoint;
-    if (unfinished ? file.modified_ms + kDayMillis < now_ms : file.log.version < first_kept) expired.push_back(file.name);
+    const bool is_abandoned = file.modified_ms + kDayMillis < now_ms || file.modified_ms <= stalled_ms;
+    if (unfinished ? is_abandoned : file.log.version < first_kept) expired.push_back(file.name);
   }
   return expired;
 }

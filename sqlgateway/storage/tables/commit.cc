@@ -68,6 +68,7 @@ class TableCommit {
     for (const LogFile& file : files) {
       if (file.log.kind == LogName::Kind::kCommit && file.log.version == seen_) inode = file.inode.value();
     }
+    has_lost_track_ = inode != seen_inode_;
     if (inode != seen_inode_)
       return Aborted(change_.folder +
                      " has been made anew meanwhile, or changed beyond what its log keeps; run the statement again");
@@ -127,6 +128,8 @@ class TableCommit {
     return seen_ + 1;
   }
   std::optional<int64_t> found() const { return found_; }
+  // The log no longer has the versions among which CatchUp would have found this commit.
+  bool has_lost_track() const { return has_lost_track_; }
   int64_t seen() const { return seen_; }
   const Change& change() const { return change_; }
 
@@ -165,6 +168,7 @@ class TableCommit {
   std::string unfinished_;
   int64_t written_ms_ = 0, latest_seen_ms_ = 0;
   std::optional<int64_t> found_;
+  bool has_lost_track_ = false;
 };
 
 Status CheckChanges(const std::vector<Change>& changes, const std::string& id) {
@@ -272,8 +276,10 @@ Result<std::vector<int64_t>> CommitAll(dfs::FileSystem& fs, const TableCommits& 
       TUSK_ASSIGN(const bool moved, HasMoved(fs, tables, moves));
       if (moved) return NextVersions(tables, moves);
     }
-    TUSK_ASSIGN(const bool happened, CatchUpAll(tables));
-    if (happened) return FoundVersions(tables);
+    const Result<bool> happened = CatchUpAll(tables);
+    if (happened.ok() && *happened) return FoundVersions(tables);
+    // Callers take kAborted for proof that nothing was committed, and a log that was cleaned up meanwhile proves nothing.
+    if (std::ranges::none_of(tables, &TableCommit::has_lost_track)) TUSK_TRY(happened.status());
     return renamed.WithContext("cannot commit to " + tables.front()->change().folder);
   }
   return Aborted("others have committed to " + tables.front()->change().folder + " all the time; run the statement again");

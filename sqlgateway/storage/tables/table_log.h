@@ -79,7 +79,7 @@ struct Change {
 
 // All of them or none. Where others have committed since `base`, the change is put on top if it does not touch what they did: rows that are only added
 // always go, files that both remove, or a changed schema, do not. kAborted: somebody else was first, and who and what; the statement may be run again.
-// `id` names this commit for good: a second call with the same one finds the first, and answers as it did. Answers the new versions.
+// `id` names this commit for good: a second call with the same one finds the first, and answers as it did, while the log keeps `base`. Answers the new versions.
 // `moves` happen after them in the same step: new tables get their names, old ones lose theirs.
 // kAlreadyExists: without a base, and there is a table; or a name that `moves` gives is taken; kFailedPrecondition: the table only grows; kUnimplemented: it needs a feature of writers.
 Result<std::vector<int64_t>> Commit(dfs::FileSystem& fs, const std::vector<Change>& changes, const std::string& id,

@@ -154,6 +154,40 @@ TEST_F(Committing, FindsItselfWhenOnlyTheAnswerWasLost) {
   EXPECT_EQ(Now(kOne)->version, 1);
 }
 
+// The log keeps nothing but its last checkpoint, and others commit while the step of this commit is on its way.
+class CommittingBesideCleanup : public Committing {
+ protected:
+  Status CommitAmidOthers(const std::function<Status(const std::string& entry)>& step) {
+    Change creation = Creation(kOne);
+    creation.metadata->configuration = {{"delta.logRetentionDuration", "interval 0 seconds"}, {"delta.checkpointInterval", "2"}};
+    Must({creation}, "make");
+    bool stalled = false;
+    fs_.SetFault([&](std::string_view operation, const std::string& path) {
+      if (operation != "rename" || std::exchange(stalled, true)) return OkStatus();
+      Status answer = step(path);
+      for (int i = 1; i <= 4; ++i) {
+        fs_.SetNow(1'700'000'000'000 + int64_t{1000} * i);
+        Must({Appending(kOne, Now(kOne), "other" + std::to_string(i))}, std::to_string(i));
+      }
+      return answer;
+    });
+    return Try({Appending(kOne, Now(kOne), "x")}, "x").status();
+  }
+};
+
+TEST_F(CommittingBesideCleanup, AStalledCommitDoesNotTakeTheNameOfADeletedVersion) {
+  EXPECT_FALSE(CommitAmidOthers([](const std::string&) { return OkStatus(); }).ok());
+  EXPECT_FALSE(fs_.Has(LogFolder(kOne) + "/" + CommitName(1)));
+}
+
+TEST_F(CommittingBesideCleanup, ALostAnswerIsNotTakenForARefusal) {
+  const Status committed = CommitAmidOthers([this](const std::string& entry) {
+    EXPECT_TRUE(fs_.Rename(entry, LogFolder(kOne) + "/" + CommitName(1), dfs::Existing::kRefuse).ok());
+    return DeadlineExceeded("no answer");
+  });
+  EXPECT_EQ(committed.code(), Code::kDeadlineExceeded);
+}
+
 TEST_F(Committing, FailsWhenTheStepDoes) {
   Must({Creation(kOne)}, "make");
   fs_.SetFault([&](std::string_view operation, const std::string&) {
