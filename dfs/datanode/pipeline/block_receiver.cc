@@ -71,9 +71,9 @@ class Receiver {
     if (stored.ok()) stored = TUSK_FAULT_POINT("datanode.before_ack");
     const TimePoint stored_at = Clock::System().Now();
     if (more) Downstream::AwaitWhole(context_, request_, token_, packet, &down);
-    if (!down.status.ok()) {  // nothing is kept
+    if (!down.status.ok()) {
+      // A finished replica stays until the NameNode gives the block up, because a snapshot may have recorded its length.
       writer_->Discard();
-      (void)context_.store.Invalidate(Block{block_.id, block_.generation, 0});
       return up_.ReplyError(down.status, down.failed_node);
     }
     Ack ack{.sequence = header.sequence, .code = stored.code(), .failed = 0};

@@ -119,7 +119,7 @@ TEST_F(Pipeline, StoresABlockThatComesWithItsRequest) {
   }
 }
 
-TEST_F(Pipeline, KeepsNothingOfAWholeBlockThatANodeBelowCannotTake) {
+TEST_F(Pipeline, KeepsOnlyFinishedReplicasOfAWholeBlockThatANodeBelowCannotTake) {
   const auto data = RandomBytes(1, 10'000);
   const DataNodeInfo gone = info(2);
   node(2).Stop();
@@ -127,7 +127,8 @@ TEST_F(Pipeline, KeepsNothingOfAWholeBlockThatANodeBelowCannotTake) {
   const auto reply = client.BeginWrite(MakeBlock(7, 100), {info(1), gone}, {.whole = data});
   EXPECT_NE(reply.code, Code::kOk);
   EXPECT_EQ(reply.failed_node, gone.id.value());
-  for (int i = 0; i < 2; ++i) EXPECT_FALSE(node(i).store().StateOf(BlockId(7)).has_value()) << "node " << i;
+  EXPECT_TRUE(node(0).store().StateOf(BlockId(7)).has_value()) << "a snapshot may have seen it";
+  EXPECT_FALSE(node(1).store().StateOf(BlockId(7)).has_value());
   const auto second = client.BeginWrite(MakeBlock(8, 100), {info(1)}, {.whole = data});
   EXPECT_EQ(second.code, Code::kOk) << "the connection is still good: " << second.message;
   EXPECT_EQ(client.ReadAck()->code, Code::kOk);
