@@ -63,16 +63,14 @@ Result<std::vector<BackupId>> BackupsToExpire(const Context& context) {
     if (id && std::ranges::count(backups, *id, &Backup::id) > 0) return std::vector{*id};
     return NotFound("the repository has no backup " + flags.backup + "; see `tusk backups list`");
   }
-  int64_t before_ms = INT64_MAX;
-  if (!flags.older_than.empty()) {
-    TUSK_ASSIGN(const std::chrono::milliseconds age, ParseDuration(flags.older_than));
-    before_ms = Clock::System().WallMillis() - age.count();
-  }
   // Good backups must not give way to a broken one.
   TUSK_ASSIGN(const Backup newest, context.repository.Choose(""));
   TUSK_ASSIGN(const Index index, context.repository.ReadIndex(newest));
   TUSK_TRY(context.repository.CheckPacks(index.entries));
-  return ChooseExpired(backups, flags.keep, before_ms);
+  if (flags.older_than.empty()) return ChooseExpired(backups, flags.keep, INT64_MAX);
+  TUSK_ASSIGN(const std::chrono::milliseconds age, ParseDuration(flags.older_than));
+  // This machine's clock may be ahead, and there may be no cluster to ask, so ages count back from the newest backup.
+  return ChooseExpired(backups, flags.keep, std::min(Clock::System().WallMillis(), newest.id) - age.count());
 }
 
 Status ExpireBackups(const Context& context) {

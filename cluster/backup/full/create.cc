@@ -11,6 +11,7 @@
 #include "common/base/try.h"
 #include "common/storage/crc32c.h"
 #include "common/text/hex.h"
+#include "dfs/client/expiry_time.h"
 #include "dfs/protocol/path.h"
 #include "dfs/protocol/settings.h"
 #include "workflow/protocol/settings.h"
@@ -90,7 +91,8 @@ Status CreateBackup(const Context& context) {
   if (!context.Wants("files")) return InvalidArgument("every backup has the part files; name it too");
   TUSK_TRY(context.calls.Prepare());
   TUSK_ASSIGN(const std::vector<Backup> backups, context.repository.List());
-  BackupId id = Clock::System().WallMillis();
+  // An id from a clock that is ahead would make all earlier backups look old.
+  TUSK_ASSIGN(BackupId id, dfs::ExpiryTime(*context.files, "/", Clock::System().WallMillis()));
   std::optional<Backup> newest;
   for (const Backup& backup : backups) {
     // The order of the ids holds even if a clock was set back.
