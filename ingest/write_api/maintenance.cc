@@ -13,10 +13,12 @@ Status FlushAndTrim(warehouse::Warehouse& warehouse, const FlushPlan& plan) {
   TUSK_TRY(before.status());
   if ((*before)->metadata.id != plan.table_id) return OkStatus();
   TUSK_ASSIGN(const tables::SnapshotPtr table, warehouse.FlushRowLog(plan.folder, plan.end));
-  const auto marks = rowlog::MarksOf(*table);
-  if (!marks || table->metadata.id != plan.table_id) return OkStatus();
+  return TrimRowLog(warehouse.catalog().files(), plan, *table);
+}
 
-  dfs::FileSystem& files = warehouse.catalog().files();
+Status TrimRowLog(dfs::FileSystem& files, const FlushPlan& plan, const tables::Snapshot& table) {
+  const auto marks = rowlog::MarksOf(table);
+  if (!marks || table.metadata.id != plan.table_id) return OkStatus();
   TUSK_ASSIGN(const auto segments, files.List(rowlog::LogFolder(plan.folder, plan.table_id)));
   for (const dfs::FileStatus& file : segments) {
     const int64_t segment = std::atoll(file.path.c_str() + file.path.rfind('/') + 1);

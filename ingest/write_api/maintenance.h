@@ -13,5 +13,7 @@ class Warehouse;
 namespace tusk::sql::ingest {
 
 Status FlushAndTrim(warehouse::Warehouse& warehouse, const FlushPlan& plan);
+// The second half of that: deletes the segments whose rows `table` has in its data files, and that no stream needs.
+Status TrimRowLog(dfs::FileSystem& files, const FlushPlan& plan, const tables::Snapshot& table);
 
 }  // namespace tusk::sql::ingest

@@ -4,7 +4,7 @@ if(NOT TUSK_SANITIZE AND NOT TUSK_COVERAGE AND CMAKE_SYSTEM_PROCESSOR STREQUAL "
   tusk_batches(kernel tusk_simulation_kernel SOURCES
     forked_runs.cc model.cc planted_bugs.cc
     kernel/descriptor.cc kernel/fiber.cc kernel/file_calls.cc kernel/leveldb_env.cc kernel/machine.cc kernel/machine_disk.cc
-    kernel/network.cc kernel/pthread_calls.cc kernel/scheduler.cc kernel/socket_calls.cc kernel/time_calls.cc)
+    kernel/network.cc kernel/pthread_calls.cc kernel/scheduler.cc kernel/simulated_time.cc kernel/socket_calls.cc kernel/time_calls.cc)
   add_library(tusk_simulation_kernel OBJECT ${kernel})
   tusk_apply_common(tusk_simulation_kernel)
   target_link_libraries(tusk_simulation_kernel PUBLIC tusk::common_storage tusk::tests_leveldb_disk_env)
@@ -37,6 +37,16 @@ if(NOT TUSK_SANITIZE AND NOT TUSK_COVERAGE AND CMAKE_SYSTEM_PROCESSOR STREQUAL "
   else()
     add_test(NAME simulation COMMAND simulation --seeds 100)
     set_tests_properties(simulation PROPERTIES LABELS simulation TIMEOUT 600)
+  endif()
+
+  # The row log's writer is in a library that links the SQL engine, which is never called here.
+  if(TUSK_HAS_INGEST)
+    tusk_simulated(table_simulation
+      SOURCES tables/final_check.cc tables/ingest_client.cc tables/row_history.cc tables/sql_client.cc tables/stored_tables.cc
+        tables/table_simulation_main.cc ${world}
+      DEPS ${daemons} tusk::ingest_write_api)
+    add_test(NAME table_simulation COMMAND table_simulation --seeds 20 --kept)
+    set_tests_properties(table_simulation PROPERTIES LABELS simulation TIMEOUT 600)
   endif()
 
   # These are compiled into master_simulation once more, with the bugs of master_bugs.txt. The files are exactly the failover_sources

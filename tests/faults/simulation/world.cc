@@ -11,6 +11,7 @@
 #include "mapreduce/protocol/settings.h"
 #include "tests/faults/simulation/failover_drill.h"
 #include "tests/faults/simulation/kernel/network.h"
+#include "tests/faults/simulation/kernel/simulated_time.h"
 #include "tests/faults/simulation/verifier.h"
 #include "tests/faults/simulation/workload.h"
 
@@ -63,6 +64,7 @@ World::World(const WorldOptions& options)
       watch_(options.namenodes + options.datanodes, [this](const std::string& broken) { Fail(broken); }),
       jobs_(Masters(kSimulatedJobTrackerPort)) {
   the_world = this;
+  if (options_.faults) DrawClockOffsets(options_.seed, kVerifier);
   google::InstallFailureFunction(&Died);
   const auto add = [&](int node, const std::string& name, Machine::Program program) {
     machines_.push_back(std::make_unique<Machine>(node, name, std::move(program)));
@@ -221,6 +223,10 @@ void World::RunDrill() {
 
 void World::RunClient(int node) {
   const std::shared_ptr<dfs::FileSystem> fs = Connect(node);
+  if (options_.work) {
+    Fail(options_.work(fs, [this] { NotePromise(); }));
+    return EndClient(node);
+  }
   Workload workload(*fs, model_, "/client" + std::to_string(node), random_(), 2 * heartbeat(), [this] { NotePromise(); });
   for (int i = 0; i < options_.operations && failure_.empty(); ++i) {
     if (std::string broken = workload.Step(); !broken.empty()) failure_ = broken;
@@ -248,6 +254,8 @@ void World::Verify() {
   std::string broken = VerifyAll(*fs, model_, Scheduler::Get().now() + kLongestHealing, doing_);
   doing_ = "a write";
   if (broken.empty()) broken = WriteUndisturbed(*fs, Scheduler::Get().now() + kLongestHealing);
+  doing_ = "the check of the clients' own work";
+  if (broken.empty() && options_.check) broken = options_.check(*fs);
   doing_ = "the jobs";
   if (broken.empty() && has_jobtrackers()) broken = jobs_.Verify(*fs, Scheduler::Get().now() + kLongestHealing);
   doing_ = "repair of flipped bits";

@@ -6,6 +6,7 @@
 // Thread: the first thread of the simulation drives it. Owner: the run.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <set>
 #include <string>
@@ -31,6 +32,10 @@ struct WorldOptions {
   bool faults = true;
   // With several NameNodes, so many runs share one drill. Drills vary less than random faults do.
   uint64_t drill_one_in = 3;
+  // If set, each client does this instead of working on files, and calls `promised` at each acknowledgement. At the end, the
+  // verifier calls `check`. Both return what was broken, or nothing.
+  std::function<std::string(const std::shared_ptr<dfs::FileSystem>& fs, const std::function<void()>& promised)> work{};
+  std::function<std::string(dfs::FileSystem& fs)> check{};
 };
 
 class World {

@@ -11,9 +11,9 @@
 
 using tusk::sim::kMicro;
 using tusk::sim::kSecond;
-using tusk::sim::kWallOffset;
 using tusk::sim::Nanos;
 using tusk::sim::Scheduler;
+using tusk::sim::WallNow;
 
 namespace {
 
@@ -38,15 +38,14 @@ extern "C" {
 int clock_gettime(clockid_t clock, timespec* time) noexcept {
   SIM_REAL_(clock_gettime);
   if (!Scheduler::active()) return real(clock, time);
-  const Nanos now = Scheduler::Get().now();
-  *time = ToTimespec(IsWall(clock) ? now + kWallOffset : now);
+  *time = ToTimespec(IsWall(clock) ? WallNow() : Scheduler::Get().now());
   return 0;
 }
 
 int gettimeofday(timeval* __restrict time, void* __restrict zone) noexcept {
   SIM_REAL_(gettimeofday);
   if (!Scheduler::active()) return real(time, zone);
-  const Nanos now = Scheduler::Get().now() + kWallOffset;
+  const Nanos now = WallNow();
   time->tv_sec = now / kSecond;
   time->tv_usec = now % kSecond / kMicro;
   return 0;
@@ -55,7 +54,7 @@ int gettimeofday(timeval* __restrict time, void* __restrict zone) noexcept {
 time_t time(time_t* out) noexcept {
   SIM_REAL_(time);
   if (!Scheduler::active()) return real(out);
-  const time_t now = (Scheduler::Get().now() + kWallOffset) / kSecond;
+  const time_t now = WallNow() / kSecond;
   if (out != nullptr) *out = now;
   return now;
 }

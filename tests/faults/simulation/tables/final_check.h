@@ -1,0 +1,14 @@
+// Holds the tables against their history when all is healed, and again after eight days and a vacuum.
+// Thread: one of the verifier's.
+#pragma once
+
+#include <string>
+
+#include "tests/faults/simulation/tables/stored_tables.h"
+
+namespace tusk::sim {
+
+// Returns the promise that was broken, or an empty text.
+std::string CheckTablesAtEnd(dfs::FileSystem& fs, TableRun& run);
+
+}  // namespace tusk::sim
