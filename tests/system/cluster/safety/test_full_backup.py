@@ -2,7 +2,7 @@
 import json
 import re
 import unittest
-from datetime import datetime, timedelta, timezone
+from datetime import UTC, datetime, timedelta
 
 import pytest
 from local_cluster import LocalCluster, seeded_random
@@ -44,7 +44,7 @@ class Backups(unittest.TestCase):
         self.assertTrue(self.restored("/moved", last) == self.text[:-1] + "!")
 
     def test_ages_count_back_from_the_newest_backup_whatever_the_clock_says(self):
-        first, last = (datetime.strptime(self.create()[0], "%Y%m%d-%H%M%S-%f").replace(tzinfo=timezone.utc) for _ in range(2))
+        first, last = (datetime.strptime(self.create()[0], "%Y%m%d-%H%M%S-%f").replace(tzinfo=UTC) for _ in range(2))
         gap_ms = (last - first) // timedelta(milliseconds=1)
         self.tusk("backups", "expire", self.repository, "--older-than", f"{gap_ms}ms")
         self.assertEqual(self.states(), ["complete", "complete"])
