@@ -27,7 +27,7 @@ from waiting import wait_until
 clean_environment()
 
 ROOT = Path(__file__).resolve().parents[2]
-BIN = Path(os.environ.get("TUSK_TEST_BIN", ROOT / "build/release/bin")).resolve()
+BIN = Path(os.environ.get("TUSK_TEST_BIN") or ROOT / "build/release/bin").resolve()
 LOG_LINES_SHOWN = 10
 # Tusk's other variables are not passed on. check_sanitizers sets this one, so that tasks in a sandbox can write their reports.
 INHERITED = ("TUSK_ISOLATION_WRITE_PATHS",)

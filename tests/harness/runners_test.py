@@ -90,6 +90,7 @@ class Pytest(SmallProject):
 
     def test_the_packages_of_the_chosen_suite_are_installed_and_a_failed_build_ends_the_run(self) -> None:
         self.write("tests/system/a/test_a.py", "def test_good(): pass\n")
+        self.write("tests/system/b/test_b.py", "")
         self.write("cluster/setup", '#!/bin/sh\necho "setup $*."\n')
         self.assertIn("setup --sql.", self.expect(0, "tests/pytest", "tests/system/a/test_a.py"))
         self.write("cluster/build", "#!/bin/sh\nexit 1\n")
