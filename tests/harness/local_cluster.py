@@ -20,7 +20,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any, ClassVar, Self
 
-from clean_environment import clean_environment
+from clean_environment import IS_CLEAN, clean_environment
 from free_subnet import free_subnet
 from waiting import wait_until
 
@@ -29,8 +29,9 @@ clean_environment()
 ROOT = Path(__file__).resolve().parents[2]
 BIN = Path(os.environ.get("TUSK_TEST_BIN") or ROOT / "build/release/bin").resolve()
 LOG_LINES_SHOWN = 10
-# Tusk's other variables are not passed on. check_sanitizers sets this one, so that tasks in a sandbox can write their reports.
-INHERITED = ("TUSK_ISOLATION_WRITE_PATHS",)
+# Tusk's other variables are not passed on. check_sanitizers sets the first, so that tasks in a sandbox can write their reports.
+# The second keeps a client that imports the harness from removing the cluster's settings.
+INHERITED = ("TUSK_ISOLATION_WRITE_PATHS", IS_CLEAN)
 
 
 class CommandFailed(AssertionError):
