@@ -187,8 +187,8 @@ void World::RunJobTracker(int node) {
 void World::RunDataNode(int node) {
   for (;;) {
     auto datanode = dfs::DataNode::Start(ConfigOf(node));
-    if (datanode.ok() && has_group()) watch_.WatchDataNode(node, **datanode);
     if (datanode.ok()) started_datanodes_.insert(node);
+    if (datanode.ok() && has_group()) watch_.WatchDataNode(node, **datanode);
     if (datanode.ok()) return static_cast<void>(datanode->release());
     LOG(WARNING) << datanode.status();
     Scheduler::Get().Sleep(kSecond);
