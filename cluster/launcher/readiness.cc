@@ -1,5 +1,6 @@
 #include "cluster/launcher/readiness.h"
 
+#include "common/base/released_wording.h"
 #include "common/base/try.h"
 #include "common/http/http_client.h"
 #include "common/net/socket.h"
@@ -16,12 +17,14 @@ Result<http::ClientResponse> HttpAsk(const net::Endpoint& server, const std::str
 
 Result<std::string> HttpGet(const net::Endpoint& server, const std::string& path, std::chrono::milliseconds timeout) {
   TUSK_ASSIGN(http::ClientResponse answer, HttpAsk(server, path, timeout));
-  if (answer.status != 200) return Unavailable(std::move(answer.body));
-  return std::move(answer.body);
+  if (answer.status == 200) return std::move(answer.body);
+  // Only the reasons of safe mode matter here.
+  const Reason reason = answer.reason ? *answer.reason : StatusOfReleasedWording(Code::kSafeMode, answer.body).reason();
+  return Status(Code::kUnavailable, reason, std::move(answer.body));
 }
 
 bool HasStarted(const Result<std::string>& readiness) {
-  return readiness.ok() || readiness.status().message().find("an operator turned safe mode on") != std::string::npos;
+  return readiness.ok() || readiness.status().reason() == Reason::kEnteredByOperator;
 }
 
 Status CheckPortFree(const net::Endpoint& endpoint) { return net::Listener::Listen(endpoint).status(); }

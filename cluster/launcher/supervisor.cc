@@ -36,7 +36,7 @@ constexpr milliseconds kStopGrace{5'000};
 
 // Waiting does not help a NameNode whose directory is older than the cluster, and it must keep running to be confirmed.
 Status CheckNeedsNoOperator(const Result<std::string>& readiness) {
-  if (readiness.ok() || readiness.status().message().find("-safemode forceExit") == std::string::npos) return OkStatus();
+  if (readiness.status().reason() != Reason::kOlderDirectory) return OkStatus();
   const std::string reason = readiness.status().message();
   return Status(Code::kSafeMode, "the cluster is running, but the NameNode waits for an operator: " +
                                      reason.substr(0, reason.find_last_not_of('\n') + 1));

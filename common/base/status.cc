@@ -35,22 +35,43 @@ std::string_view CodeName(Code code) {
   return index < kNames.size() ? kNames[index] : "UNKNOWN";
 }
 
-Status::Status(Code code, std::string message) : code_(code), message_(new std::string(std::move(message))) {}
+struct Status::Details {
+  std::string message;
+  std::string subject;
+  Reason reason;
+};
 
-const std::string* Status::Copy(const std::string* message) { return new std::string(*message); }
+Status::Status(Code code, std::string message) : code_(code), details_(new Details{std::move(message), {}, Reason::kNone}) {}
 
-void Status::Free(const std::string* message) noexcept { delete message; }
+Status::Status(Code code, Reason reason, std::string message, std::string subject)
+    : code_(code), details_(new Details{std::move(message), std::move(subject), reason}) {}
+
+const Status::Details* Status::Copy(const Details* details) { return new Details(*details); }
+
+void Status::Free(const Details* details) noexcept { delete details; }
 
 const std::string& Status::message() const noexcept {
   static const std::string none;
-  return message_ == nullptr ? none : *message_;
+  return details_ == nullptr ? none : details_->message;
+}
+
+Reason Status::reason() const noexcept { return details_ == nullptr ? Reason::kNone : details_->reason; }
+
+const std::string& Status::subject() const noexcept {
+  static const std::string none;
+  return details_ == nullptr ? none : details_->subject;
 }
 
 bool Status::operator==(const Status& other) const { return code_ == other.code_ && message() == other.message(); }
 
 Status Status::WithContext(std::string_view context) const {
   if (ok()) return *this;
-  return Status(code_, std::string(context) + ": " + message());
+  return WithMessage(std::string(context) + ": " + message());
+}
+
+Status Status::WithMessage(std::string message) const {
+  if (ok()) return *this;
+  return {code_, reason(), std::move(message), subject()};
 }
 
 std::string Status::ToString() const {
@@ -64,6 +85,7 @@ Status AlreadyExists(std::string message) { return {Code::kAlreadyExists, std::m
 Status FailedPrecondition(std::string message) { return {Code::kFailedPrecondition, std::move(message)}; }
 Status ResourceExhausted(std::string message) { return {Code::kResourceExhausted, std::move(message)}; }
 Status Unavailable(std::string message) { return {Code::kUnavailable, std::move(message)}; }
+Status AskAgain(std::string message) { return {Code::kUnavailable, Reason::kAskAgain, std::move(message)}; }
 Status DeadlineExceeded(std::string message) { return {Code::kDeadlineExceeded, std::move(message)}; }
 Status Cancelled(std::string message) { return {Code::kCancelled, std::move(message)}; }
 Status Aborted(std::string message) { return {Code::kAborted, std::move(message)}; }

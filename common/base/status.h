@@ -46,43 +46,73 @@ inline constexpr Code kLastCode = Code::kQuotaExceeded;
 // The name used in logs and JSON, e.g. "NOT_FOUND".
 std::string_view CodeName(Code code);
 
+// Tells apart failures of one code that a program treats differently. Reasons cross the wire and are stored: append only. A
+// process that does not know a reason treats it like kNone.
+enum class Reason : uint8_t {
+  kNone = 0,
+  kAskAgain = 1,      // kUnavailable: the same server will soon have the answer
+  kGroupLookup = 2,   // kUnavailable: likewise, once it knows the caller's groups
+  kRevokedToken = 3,  // kPermissionDenied: a newer token of the same user would do
+  kTargetExists = 4,  // kAlreadyExists: the subject is the target of a step of RenameAll
+  kFileOnPath = 5,    // kNotADirectory: the subject is a path that leads through a file
+  kInvalidName = 6,   // kInvalidArgument
+  kNameTooLong = 7,   // kInvalidArgument
+  kReadOnlySnapshot = 8,
+  kNoSuchSnapshot = 9,
+  kHasSnapshots = 10,
+  kNoSuchAttribute = 11,
+  kSpaceQuota = 12,            // kQuotaExceeded: of bytes, not of names
+  kRecoveryInProgress = 13,    // the file's last block is being recovered
+  kTooFewDataNodes = 14,       // kUnavailable: more may yet register
+  kAwaitingBlockReports = 15,  // kSafeMode: it ends by itself
+  kEnteredByOperator = 16,     // kSafeMode
+  kOlderDirectory = 17,        // kSafeMode: an operator must confirm the NameNode's directory
+};
+
 // The message lies apart, so that success, which nearly every function passes on, costs two words and no code of std::string.
 class [[nodiscard]] Status {
  public:
   Status() = default;  // success
   Status(Code code, std::string message);
-  Status(const Status& other) : code_(other.code_), message_(other.message_ == nullptr ? nullptr : Copy(other.message_)) {}
-  Status(Status&& other) noexcept : code_(other.code_), message_(other.message_) { other.message_ = nullptr; }
+  Status(Code code, Reason reason, std::string message, std::string subject = {});
+  Status(const Status& other) : code_(other.code_), details_(other.details_ == nullptr ? nullptr : Copy(other.details_)) {}
+  Status(Status&& other) noexcept : code_(other.code_), details_(other.details_) { other.details_ = nullptr; }
   Status& operator=(const Status& other) { return *this = Status(other); }
   Status& operator=(Status&& other) noexcept {
     code_ = other.code_;
-    const std::string* const taken = std::exchange(other.message_, nullptr);
-    if (message_ != nullptr) Free(message_);
-    message_ = taken;
+    const Details* const taken = std::exchange(other.details_, nullptr);
+    if (details_ != nullptr) Free(details_);
+    details_ = taken;
     return *this;
   }
   ~Status() {
-    if (message_ != nullptr) Free(message_);
+    if (details_ != nullptr) Free(details_);
   }
 
   bool ok() const { return code_ == Code::kOk; }
   Code code() const { return code_; }
   const std::string& message() const noexcept;
+  Reason reason() const noexcept;
+  // What the reason is about, if the reason says so.
+  const std::string& subject() const noexcept;
 
-  // The same code with `context: ` before the message; success stays success.
+  // The same failure with `context: ` before the message, or with another message; success stays success.
   Status WithContext(std::string_view context) const;
+  Status WithMessage(std::string message) const;
 
   // "NOT_FOUND: /a/b does not exist".
   std::string ToString() const;
 
+  // Compares the code and the message.
   bool operator==(const Status& other) const;
 
  private:
-  static const std::string* Copy(const std::string* message);
-  static void Free(const std::string* message) noexcept;
+  struct Details;
+  static const Details* Copy(const Details* details);
+  static void Free(const Details* details) noexcept;
 
   Code code_ = Code::kOk;
-  const std::string* message_ = nullptr;  // owned; null: empty
+  const Details* details_ = nullptr;  // owned; null: empty
 };
 
 inline Status OkStatus() { return {}; }
@@ -92,6 +122,8 @@ Status AlreadyExists(std::string message);
 Status FailedPrecondition(std::string message);
 Status ResourceExhausted(std::string message);
 Status Unavailable(std::string message);
+// kUnavailable with kAskAgain. The message should end with "ask again", by which clients of 0.2.0 know it.
+Status AskAgain(std::string message);
 Status DeadlineExceeded(std::string message);
 Status Cancelled(std::string message);
 Status Aborted(std::string message);

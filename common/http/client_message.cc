@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <boost/beast/http/basic_parser.hpp>
+#include <charconv>
 #include <optional>
 
 #include "common/base/try.h"
@@ -48,7 +49,10 @@ class BeastResponseParser final : public boost::beast::http::basic_parser<false>
     response_->status = status;
     if (*allows_any_success_body_ && status / 100 == 2) body_limit(UINT64_MAX);
   }
-  void on_field_impl(boost::beast::http::field field, Text, Text value, Error&) override {
+  void on_field_impl(boost::beast::http::field field, Text name, Text value, Error&) override {
+    if (uint8_t number = 0;
+        name == kReasonHeader && std::from_chars(value.data(), value.data() + value.size(), number).ec == std::errc())
+      response_->reason = static_cast<Reason>(number);
     if (field == boost::beast::http::field::location) response_->location.assign(value.data(), value.size());
   }
   void on_header_impl(Error&) override { response_->keep_alive = keep_alive(); }

@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "<optional>"
 #include "common/base/result.h"
 
 namespace tusk::http {
@@ -27,6 +28,9 @@ struct ClientRequest {
   bool chunked = false;
 };
 
+// With this header, /readyz gives the number of the Reason for which a daemon is not ready.
+inline constexpr char kReasonHeader[] = "Tusk-Reason";
+
 struct ClientResponse {
   int status = 0;
   std::string body;
@@ -34,6 +38,8 @@ struct ClientResponse {
   std::string location = {};
   // Whether the server takes another request on the connection.
   bool keep_alive = false;
+  // From kReasonHeader.
+  std::optional<Reason> reason = {};
 };
 
 // Returns kInvalidArgument if a part has a character, such as a line break, that would change the structure of the request.

@@ -1,3 +1,4 @@
+#include "common/http/client_message.h"
 #include "common/http/common_pages.h"
 #include "common/http/http_server.h"
 #include "common/http/page_files.h"
@@ -63,7 +64,10 @@ void AddDaemonPagesForUsers(HttpServer& server, DaemonPages pages,
   server.Route("GET", "/healthz", [](const Request&) { return Uncached(Text("ok\n")); });
   server.Route("GET", "/readyz", [ready = pages.ready](const Request&) {
     const Status status = Readiness(ready);
-    return Uncached(status.ok() ? Text("ready\n") : Text("not ready: " + status.message() + "\n", 503));
+    if (status.ok()) return Uncached(Text("ready\n"));
+    Response response = Text("not ready: " + status.message() + "\n", 503);
+    response.headers[kReasonHeader] = std::to_string(static_cast<int>(status.reason()));
+    return Uncached(std::move(response));
   });
   server.Route("GET", "/status.json",
                [status_json](const Request& request) { return Uncached(Response::Json(status_json(request.user))); });

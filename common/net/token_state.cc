@@ -97,7 +97,8 @@ Status CheckNotRevoked(const Identity& identity, const TokenState& state) {
     return {Code::kPermissionDenied, "all tokens and certificates of " + identity.user + " have been revoked"};
   if (!HasToken(identity)) return OkStatus();
   if (!state.revoked.empty() && state.revoked.contains(ToText(identity))) {
-    return {Code::kPermissionDenied, "the token " + ToText(identity) + " has been revoked; ask an administrator for a new one"};
+    return {Code::kPermissionDenied, Reason::kRevokedToken,
+            "the token " + ToText(identity) + " has been revoked; ask an administrator for a new one"};
   }
   if (IsJobToken(identity) && identity.expires_s <= state.jobs.newest && !state.jobs.serials.contains(identity.expires_s)) {
     return {Code::kPermissionDenied,

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/base/released_wording.h"
 #include "common/base/try.h"
 #include "common/rpc/client_impl.h"
 #include "common/rpc/error.capnp.h"
@@ -23,7 +24,11 @@ ServiceError DecodeError(const RawMessage& message) {
     std::string text = error.getMessage().cStr();
     if (error.getLeaderHint().size() > 0) text += std::string(" (the leader is ") + error.getLeaderHint().cStr() + ")";
     if (code == Code::kOk) return {Corruption("the peer sent an error without a code: " + text)};
-    return {Status(code, std::move(text)), std::chrono::milliseconds(error.getRetryAfterMs())};
+    const std::chrono::milliseconds retry_after(error.getRetryAfterMs());
+    if (!error.getStatesReason()) return {StatusOfReleasedWording(code, std::move(text)), retry_after};
+    const auto subject = error.getSubject().asChars();
+    return {Status(code, static_cast<Reason>(error.getReason()), std::move(text), {subject.begin(), subject.size()}),
+            retry_after};
   } catch (const kj::Exception& error) {
     return {Corruption(std::string("the peer sent a malformed error: ") + error.getDescription().cStr())};
   }
@@ -41,12 +46,12 @@ Status TimeRanOut(const CallSpec& spec, bool ever_sent, const Status& last_failu
   std::string text = Naming(spec) + ": no answer within " + std::to_string(spec.options.deadline.count()) + " ms";
   if (last_failure.ok()) return DeadlineExceeded(text);
   text += "; the last attempt: " + last_failure.message();
-  return ever_sent ? DeadlineExceeded(text) : Status(last_failure.code(), text);
+  return ever_sent ? DeadlineExceeded(text) : last_failure.WithMessage(text);
 }
 
 // A server refuses a revoked token before it looks at the request, which can therefore be sent again with a newer one.
 bool ReconnectIfRenewed(const Status& refusal, const net::WireSecurity* used, Channel& channel) {
-  if (refusal.code() != Code::kPermissionDenied || refusal.message().find("has been revoked") == std::string::npos) return false;
+  if (refusal.reason() != Reason::kRevokedToken) return false;
   if (net::RenewedCredentials().get() == used) return false;
   if (const auto connection = channel.connection; connection != nullptr && channel.credentials.get() == used)
     connection->Break(Unavailable("the token has been renewed"));

@@ -8,6 +8,9 @@ struct Error {
   message @1 :Text;         # one sentence
   retryAfterMs @2 :UInt32;  # 0: no hint
   leaderHint @3 :Text;      # "host:port" with Code kNotLeader, else empty
+  statesReason @4 :Bool;    # false from releases up to e6dcc41b (common/base/released_wording.h)
+  reason @5 :UInt8;         # tusk::Reason
+  subject @6 :Data;
 }
 
 struct Empty {}

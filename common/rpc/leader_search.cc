@@ -5,7 +5,7 @@
 namespace tusk::rpc {
 
 bool AsksForRepetition(const Status& answer) {
-  return answer.code() == Code::kUnavailable && answer.message().ends_with("ask again");
+  return answer.reason() == Reason::kAskAgain || answer.reason() == Reason::kGroupLookup;
 }
 
 LeaderSearch::Next LeaderSearch::AfterFailure(const Status& failure, bool sent, bool answered) {
@@ -37,7 +37,7 @@ Status LeaderSearch::TimeRanOut(const std::string& call, std::chrono::millisecon
   const std::string text =
       call + ": no answer within " + std::to_string(deadline.count()) + " ms; the last attempt: " + failure_.message();
   if (may_have_run_) return DeadlineExceeded(text);
-  return {failure_.code() == Code::kSafeMode ? Code::kSafeMode : Code::kUnavailable, text};
+  return failure_.code() == Code::kSafeMode ? failure_.WithMessage(text) : Unavailable(text);
 }
 
 }  // namespace tusk::rpc

@@ -225,6 +225,9 @@ void Server::Impl::ReplyError(ServerConnection& connection, const FrameHeader& r
   auto error = message.initRoot<wire::Error>();
   error.setCode(static_cast<uint16_t>(status.code()));
   error.setMessage(status.message());
+  error.setStatesReason(true);
+  error.setReason(static_cast<uint8_t>(status.reason()));
+  error.setSubject(kj::arrayPtr(status.subject().data(), status.subject().size()).asBytes());
   FrameHeader header;
   header.method = request.method;
   header.flags = kReply | kError;

@@ -40,8 +40,8 @@ Status WriteFileAtomically(FileSystem& fs, const std::string& path, const Atomic
   out.reset();
   const auto removed = fs.Delete(written, false, Trash::kSkip);
   if (removed.ok()) return status;
-  return Status(status.code(), status.message() + "; the partial file " + written + " could not be removed either (" +
-                                   removed.status().message() + "): remove it with `tusk dfs -rm`");
+  return status.WithMessage(status.message() + "; the partial file " + written + " could not be removed either (" +
+                            removed.status().message() + "): remove it with `tusk dfs -rm`");
 }
 
 }  // namespace tusk::dfs

@@ -11,7 +11,6 @@
 #include "dfs/client/on_behalf_of.h"
 #include "dfs/client/watch_session.h"
 #include "dfs/protocol/convert.h"
-#include "dfs/protocol/safe_mode_text.h"
 
 namespace tusk::dfs {
 namespace {
@@ -82,7 +81,9 @@ rpc::CallOptions NameNodeLink::CallOptionsNow(SafeMode safe_mode) const {
 
 bool NameNodeLink::AwaitBlockReports(const Status& failure, std::chrono::steady_clock::time_point begun) const {
   const auto waited = std::chrono::steady_clock::now() - begun;
-  if (!IsSafeModeOfStart(failure) || waited + kBlockReportPause >= std::min(options_.timeout, kBlockReportPatience)) return false;
+  if (failure.reason() != Reason::kAwaitingBlockReports ||
+      waited + kBlockReportPause >= std::min(options_.timeout, kBlockReportPatience))
+    return false;
   std::this_thread::sleep_for(kBlockReportPause);
   return true;
 }

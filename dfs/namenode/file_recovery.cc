@@ -178,7 +178,7 @@ Task<void> FileRecoveries::Drive(Core& core) {
 }
 
 Task<Result<bool>> TakeFile(Core& core, InodeId inode, ClientId holder) {
-  if (core.safe_mode.on()) co_return Status(Code::kSafeMode, "files are not recovered in safe mode: " + core.safe_mode.reason());
+  if (core.safe_mode.on()) co_return core.safe_mode.Refusal("files are not recovered in safe mode");
   TUSK_CO_TRY(SkipStampsOnce(core));
   TUSK_CO_ASSIGN(const Answer answer, co_await ProposeOwn(core, [&](edit::Edit::Builder edit) {
                    auto begin = edit.initBeginRecovery();
@@ -223,8 +223,9 @@ Task<Status> PreemptSilentWriter(Core& core, std::string path, ClientId client) 
     TUSK_CO_ASSIGN(const bool closed, co_await TakeFile(core, inode, lease->holder));
     if (closed) co_return OkStatus();
   }
-  co_return Unavailable("the last block of " + path + " is being recovered, because its writer " + lease->user +
-                        " is gone; try again in a moment");
+  co_return Status(
+      Code::kUnavailable, Reason::kRecoveryInProgress,
+      "the last block of " + path + " is being recovered, because its writer " + lease->user + " is gone; try again in a moment");
 }
 
 }  // namespace tusk::dfs::namenode

@@ -314,7 +314,7 @@ Task<Status> Member::RaiseTerm(coordination::Term term) {
 
 Status Member::NotLeader() const {
   // Released clients and DataNodes, which work with a single NameNode only, repeat a request after kUnavailable.
-  if (!has_peers_) return Unavailable("the NameNode is starting or stopping; ask again");
+  if (!has_peers_) return AskAgain("the NameNode is starting or stopping; ask again");
   return group_.NotLeader();
 }
 

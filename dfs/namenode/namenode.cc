@@ -262,7 +262,7 @@ struct NameNode::Impl {
       TUSK_TRY(group->CheckReady());
       if (!member->recovered()) return Unavailable("the NameNode is catching up with its log");
       const SafeMode& safe_mode = member->core()->safe_mode;
-      return safe_mode.on() ? Status(Code::kSafeMode, "in safe mode: " + safe_mode.reason()) : OkStatus();
+      return safe_mode.on() ? safe_mode.Refusal("in safe mode") : OkStatus();
     });
   }
 

@@ -115,7 +115,7 @@ Task<Status> Measured(Member& member, BoundMethod method, AuditLog* audit, const
     if (status.ok() || method.caller == nullptr) break;
     // Who asks for the first time is unknown for as long as a directory service takes. The answer may have arrived since.
     const std::string user(ToView(method.caller(request).getUser()));
-    if (IsGroupLookup(status)) {
+    if (status.reason() == Reason::kGroupLookup) {
       status = co_await AwaitGroups(core, call, user);
       continue;
     }

@@ -27,9 +27,9 @@ template <class Key>
 class Waiters {
  public:
   // `late`: what a request is told whose deadline has come.
-  Waiters(asio::io_context& context, std::string late) : context_(context), late_(std::move(late)) {}
+  Waiters(asio::io_context& context, Status late) : context_(context), late_(std::move(late)) {}
 
-  // Until ready() is true; it is asked again after each Changed() of one of the keys. kUnavailable: the deadline has come.
+  // Until ready() is true; it is asked again after each Changed() of one of the keys. It fails at the deadline.
   Task<Status> Wait(std::vector<Key> keys, std::function<bool()> ready, TimePoint deadline) {
     if (ready()) co_return OkStatus();
     if (stopped_) co_return Stopping();
@@ -59,7 +59,7 @@ class Waiters {
       if (waiter->ready()) {
         End(waiter, OkStatus());
       } else if (waiter->deadline <= now) {
-        End(waiter, Unavailable(late_));
+        End(waiter, late_);
       }
     }
   }
@@ -86,7 +86,7 @@ class Waiters {
     OneShot<Status> done;
     std::optional<typename List::iterator> place;  // nothing: it is answered
   };
-  static Status Stopping() { return Unavailable("the NameNode is stopping; ask again"); }
+  static Status Stopping() { return AskAgain("the NameNode is stopping; ask again"); }
   void End(const std::shared_ptr<Waiter>& waiter, Status status) {
     if (!waiter->place) return;
     waiters_.erase(*waiter->place);
@@ -101,7 +101,7 @@ class Waiters {
   }
 
   asio::io_context& context_;
-  const std::string late_;
+  const Status late_;
   List waiters_;
   std::unordered_map<Key, std::vector<std::shared_ptr<Waiter>>> by_key_;
   bool stopped_ = false;

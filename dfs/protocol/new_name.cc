@@ -7,7 +7,6 @@
 namespace tusk::dfs {
 namespace {
 
-constexpr std::string_view kInvalidPath = "Invalid path name ";
 constexpr size_t kShownBytes = 200;
 
 }  // namespace
@@ -15,13 +14,12 @@ constexpr size_t kShownBytes = 200;
 Status CheckNewName(std::string_view path, std::string_view name) {
   const bool colon = name.find(':') != std::string_view::npos;
   if (!colon && IsUtf8(name)) return OkStatus();
-  return InvalidArgument(std::string(kInvalidPath) + std::string(path.substr(0, kShownBytes)) + ": " +
-                         (colon ? "names may not have a colon, as in HDFS" : "names must be UTF-8 text") +
-                         ", because clients could not read it back; choose another name");
+  return Status(Code::kInvalidArgument, Reason::kInvalidName,
+                "Invalid path name " + std::string(path.substr(0, kShownBytes)) + ": " +
+                    (colon ? "names may not have a colon, as in HDFS" : "names must be UTF-8 text") +
+                    ", because clients could not read it back; choose another name");
 }
 
-bool IsInvalidName(const Status& status) {
-  return status.code() == Code::kInvalidArgument && status.message().find(kInvalidPath) != std::string::npos;
-}
+bool IsInvalidName(const Status& status) { return status.reason() == Reason::kInvalidName; }
 
 }  // namespace tusk::dfs

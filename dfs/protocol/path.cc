@@ -17,9 +17,9 @@ std::string Shown(std::string_view path) {
 
 Status CheckComponent(std::string_view path, std::string_view name) {
   if (name.size() > kMaxNameBytes) {
-    return InvalidArgument("'" + Shown(path) + "' has a name of " + std::to_string(name.size()) + " bytes ('" +
-                           Shown(name.substr(0, 32)) + "...'); names may have at most " + std::to_string(kMaxNameBytes) +
-                           ", choose a shorter one");
+    return Status(Code::kInvalidArgument, Reason::kNameTooLong,
+                  "'" + Shown(path) + "' has a name of " + std::to_string(name.size()) + " bytes ('" + Shown(name.substr(0, 32)) +
+                      "...'); names may have at most " + std::to_string(kMaxNameBytes) + ", choose a shorter one");
   }
   if (name == "." || name == "..") {
     return InvalidArgument("'" + Shown(path) + "' has a component '" + std::string(name) +

@@ -1,7 +1,6 @@
 #include "dfs/webhdfs/error.h"
 
 #include "dfs/protocol/new_name.h"
-#include "dfs/protocol/safe_mode_text.h"
 #include "dfs/webhdfs/file_json.h"
 
 namespace tusk::dfs::webhdfs {
@@ -12,16 +11,11 @@ struct RemoteException {
   std::string_view package, name;
 };
 
-// Which quota it was, the NameNode says in HDFS's words.
-RemoteException QuotaException(std::string_view message) {
-  constexpr std::string_view kPackage = "org.apache.hadoop.hdfs.protocol";
-  const bool space = message.find("The DiskSpace quota of ") != std::string_view::npos;
-  return {403, kPackage, space ? "DSQuotaExceededException" : "NSQuotaExceededException"};
-}
-
 RemoteException ExceptionFor(const Status& status) {
   switch (status.code()) {
-    case Code::kQuotaExceeded: return QuotaException(status.message());
+    case Code::kQuotaExceeded:
+      return {403, "org.apache.hadoop.hdfs.protocol",
+              status.reason() == Reason::kSpaceQuota ? "DSQuotaExceededException" : "NSQuotaExceededException"};
     case Code::kInvalidArgument:
       if (IsInvalidName(status)) return {400, "org.apache.hadoop.fs", "InvalidPathException"};
       return {400, "java.lang", "IllegalArgumentException"};
@@ -34,7 +28,8 @@ RemoteException ExceptionFor(const Status& status) {
     case Code::kNotEmpty: return {403, "org.apache.hadoop.fs", "PathIsNotEmptyDirectoryException"};
     case Code::kLeaseConflict: return {403, "org.apache.hadoop.hdfs.protocol", "AlreadyBeingCreatedException"};
     case Code::kSafeMode:
-      if (!IsSafeModeOfStart(status)) return {403, "org.apache.hadoop.hdfs.server.namenode", "SafeModeException"};
+      if (status.reason() != Reason::kAwaitingBlockReports)
+        return {403, "org.apache.hadoop.hdfs.server.namenode", "SafeModeException"};
       [[fallthrough]];
     case Code::kUnavailable:
     case Code::kDeadlineExceeded: return {403, "org.apache.hadoop.ipc", "RetriableException"};

@@ -167,8 +167,10 @@ class MachineFiles final : public dfs::FileSystem {
     for (size_t done = 0; done < steps.size(); ++done) {
       const Status renamed = Rename(steps[done].from, steps[done].to, dfs::Existing::kRefuse);
       if (renamed.ok()) continue;
+      const std::string& target = steps[done].to;
       for (; done > 0; --done) TUSK_TRY(Rename(steps[done - 1].to, steps[done - 1].from, dfs::Existing::kRefuse));
-      return renamed;
+      if (renamed.code() != Code::kAlreadyExists) return renamed;
+      return {Code::kAlreadyExists, Reason::kTargetExists, renamed.message(), target};
     }
     return OkStatus();
   }

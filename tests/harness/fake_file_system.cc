@@ -407,8 +407,8 @@ Status FakeFileSystem::RenameAll(const std::vector<dfs::RenameStep>& steps) {
     const auto source = state_->Find(from);
     Status status = !source                             ? NotFound(from + " does not exist")
                     : source->status.under_construction ? FailedPrecondition(from + " is being written")
-                    : state_->Find(to)                  ? AlreadyExists(to + " exists")
-                                                        : state_->MakeParents(to, false);
+                    : state_->Find(to) ? Status(Code::kAlreadyExists, Reason::kTargetExists, to + " is taken", to)
+                                       : state_->MakeParents(to, false);
     if (!status.ok()) {
       state_->nodes = before;
       return status;

@@ -3,8 +3,6 @@
 
 #include <cmath>
 
-#include "dfs/protocol/safe_mode_text.h"
-
 namespace tusk::dfs::namenode {
 
 SafeModeDecision DecideSafeMode(const SafeModeInput& input) {
@@ -17,8 +15,8 @@ SafeModeDecision DecideSafeMode(const SafeModeInput& input) {
   } else if (input.starting && !decision.threshold_reached) {
     decision.on = true;
     decision.reason = "the NameNode has started and " + std::to_string(input.safe) + " of " + std::to_string(input.blocks) +
-                      " blocks are reported by DataNodes, " + std::to_string(needed) + " are needed; " +
-                      std::string(kSafeModeOfStartText);
+                      " blocks are reported by DataNodes, " + std::to_string(needed) +
+                      " are needed; it leaves safe mode by itself";
   }
   return decision;
 }
@@ -49,6 +47,15 @@ std::string SafeMode::reason() const {
   if (disk_full()) return disk_full_;
   if (!entered_because_.empty()) return entered_because_;
   return DecideSafeMode({manual_, starting_, blocks_, safe_, threshold_}).reason;
+}
+
+Status SafeMode::Refusal(std::string_view context) const {
+  const Reason kind = [this] {
+    if (awaits_confirmation()) return Reason::kOlderDirectory;
+    if (disk_full() || !entered_because_.empty()) return Reason::kNone;
+    return manual_ ? Reason::kEnteredByOperator : Reason::kAwaitingBlockReports;
+  }();
+  return Status(Code::kSafeMode, kind, reason()).WithContext(context);
 }
 
 }  // namespace tusk::dfs::namenode

@@ -8,7 +8,10 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <utility>
+
+#include "common/base/status.h"
 
 namespace tusk::dfs::namenode {
 
@@ -53,6 +56,8 @@ class SafeMode {
     return !manual_ && !starting_ && !awaits_confirmation() && (!disk_full() || has_room_to_delete_);
   }
   std::string reason() const;
+  // The error for what is refused while it is on.
+  Status Refusal(std::string_view context) const;
 
  private:
   double threshold_;

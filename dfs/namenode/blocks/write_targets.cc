@@ -122,9 +122,9 @@ Result<std::vector<DataNodeId>> WriteTargets::Choose(std::string_view host, size
   const std::string what = "cannot place a block of " + std::to_string(block_bytes) + " bytes" +
                            (nodes_.typed() ? " by the storage policy " + std::string(wanted.name) : "");
   if (nodes_.live() == 0 || clock_.Now() - started_ < options_.dead_after) {
-    return Unavailable(what + ": " + std::to_string(nodes_.live()) + " DataNodes are registered and " +
-                       std::to_string(chosen.size()) + " of the " + std::to_string(needed) +
-                       " needed can take it; wait until more have started");
+    return Status(Code::kUnavailable, Reason::kTooFewDataNodes,
+                  what + ": " + std::to_string(nodes_.live()) + " DataNodes are registered and " + std::to_string(chosen.size()) +
+                      " of the " + std::to_string(needed) + " needed can take it; wait until more have started");
   }
   return Status(Code::kNoSpace, what + ": " + Explain(refusals) + "; " + std::to_string(chosen.size()) + " of the " +
                                     std::to_string(needed) + " needed can take it; add DataNodes or delete files");

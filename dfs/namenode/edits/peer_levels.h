@@ -43,7 +43,7 @@ class PeerLevels {
     for (const std::string& member : members) {
       if (member == self) continue;
       const auto found = levels_.find(member);
-      if (found == levels_.end()) return Unavailable("the version of the NameNode at " + member + " is not known yet; ask again");
+      if (found == levels_.end()) return AskAgain("the version of the NameNode at " + member + " is not known yet; ask again");
       common = std::min(common, found->second.value_or(kEditLevel));
     }
     return common;

@@ -7,7 +7,7 @@
 namespace tusk::dfs::namenode {
 
 Status Proposals::OutcomeUnknown() {
-  return Unavailable("this NameNode is stopping or has lost the lead; whether the change was made is unknown, ask again");
+  return AskAgain("this NameNode is stopping or has lost the lead; whether the change was made is unknown, ask again");
 }
 
 Status Proposals::Append(capnp::MessageBuilder& edit) {

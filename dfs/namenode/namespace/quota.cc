@@ -89,7 +89,7 @@ Status CheckLimits(const QuotaRecord& quota, Usage more, const std::function<std
   }
   if (more.space > 0 && quota.space_limit != kNoQuota && quota.space > quota.space_limit) {
     return Status(
-        Code::kQuotaExceeded,
+        Code::kQuotaExceeded, Reason::kSpaceQuota,
         "The DiskSpace quota of " + whose() + " is exceeded: quota = " + Bytes(static_cast<uint64_t>(quota.space_limit)) +
             " but diskspace consumed = " + Bytes(static_cast<uint64_t>(quota.space)) +
             " (of a block that is written all of its size counts, times replicas); delete files there, or have the quota raised");

@@ -204,7 +204,7 @@ Result<Walk> WalkPath(const View& view, std::string_view path, AtEnd at_end) {
       const auto dirent = FindDirent(view, walk.inode(), walk.next());
       if (!dirent) {
         if (view.ShowsSnapshots() || !NamesSnapshots(walk.path(), walk.walked().size())) return walk;
-        return Status(Code::kPermissionDenied,
+        return Status(Code::kPermissionDenied, Reason::kReadOnlySnapshot,
                       "cannot change " + std::string(path) +
                           ": the name .snapshot is reserved for snapshots, which are read-only; copy what "
                           "you need out of them");
@@ -216,8 +216,10 @@ Result<Walk> WalkPath(const View& view, std::string_view path, AtEnd at_end) {
       continue;
     }
     if (walk.exists()) return walk;
-    return Status(Code::kNotADirectory, "cannot reach " + std::string(path) + ": " + std::string(walk.walked()) +
-                                            " is a file, not a directory; check the path");
+    return Status(
+        Code::kNotADirectory, Reason::kFileOnPath,
+        "cannot reach " + std::string(path) + ": " + std::string(walk.walked()) + " is a file, not a directory; check the path",
+        std::string(path));
   }
 }
 

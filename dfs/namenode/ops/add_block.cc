@@ -74,7 +74,7 @@ Status TellAllocated(Core& core, wire::CallerId::Reader caller, InodeId file, co
     core.blocks.targets.AssignStorage(PolicyOf(core, file), inode ? inode->block_size : 0, located.locations);
   }
   if (located.locations.empty()) {
-    return Unavailable("the DataNodes chosen for the block have not registered again yet; ask again");
+    return AskAgain("the DataNodes chosen for the block have not registered again yet; ask again");
   }
   located.token = WriteToken(core, caller, answer.block.id);
   ToWire(located, out);

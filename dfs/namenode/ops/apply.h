@@ -76,6 +76,8 @@ Result<OpenFile> FindClosedFile(const View& view, const Identity& who, std::stri
                                 std::string_view what);
 // "alice at 10.0.0.7 (client 12ab-34cd)"
 std::string HolderName(const Lease& lease);
+// The error for a file that has this lease.
+Status LeaseConflict(const Lease& lease, std::string message);
 
 inline Block FromEdit(edit::Block::Reader block) {
   return {BlockId(block.getId()), Generation(block.getGeneration()), block.getLength()};

@@ -17,8 +17,7 @@ Status CheckExisting(const View& view, const EditContext& context, std::string_v
   if (walk.last_is_directory()) return Status(Code::kIsADirectory, what + "it is a directory; choose another path");
   const auto lease = FindLease(view, walk.inode());
   if (lease && !(overwrite && lease->holder == context.client)) {
-    return Status(Code::kLeaseConflict,
-                  what + HolderName(*lease) + " is writing it; wait until that has ended, or delete the file");
+    return LeaseConflict(*lease, what + HolderName(*lease) + " is writing it; wait until that has ended, or delete the file");
   }
   if (!overwrite) return AlreadyExists(what + "the file exists; choose another path, or overwrite it");
   return OkStatus();

@@ -74,7 +74,7 @@ Status Apply(Transaction& tx, const EditContext&, EditOf<EditKind::NOTE_SYNCED> 
     if (!last || last->id != block.id || block.length <= last->length || IsBeingTruncated(tx, file)) continue;
     Inode inode = GetInode(tx, file);
     if (last->generation != block.generation || block.length > inode.block_size) {
-      return Unavailable("the last block of " + FullPath(tx, file) + " has changed while it was measured; ask again");
+      return AskAgain("the last block of " + FullPath(tx, file) + " has changed while it was measured; ask again");
     }
     inode.length += block.length - last->length;
     last->length = block.length;

@@ -122,14 +122,18 @@ Result<OpenFile> FindClosedFile(const View& view, const Identity& who, std::stri
                            found.inode.symlink + "; name the file itself");
   }
   if (const auto lease = found.inode.under_construction ? FindLease(view, found.id) : std::nullopt) {
-    return Status(Code::kLeaseConflict, "cannot " + std::string(what) + " " + std::string(path) + ": " + HolderName(*lease) +
-                                            " is writing it; wait until that has ended, or take it with "
-                                            "`tusk debug recoverLease -path " +
-                                            std::string(path) + "`");
+    return LeaseConflict(*lease, "cannot " + std::string(what) + " " + std::string(path) + ": " + HolderName(*lease) +
+                                     " is writing it; wait until that has ended, or take it with "
+                                     "`tusk debug recoverLease -path " +
+                                     std::string(path) + "`");
   }
   OpenFile file{found.id, std::move(found.inode), {}};
   if (file.inode.block_count > 0) file.last = FindBlock(view, file.id, file.inode.block_count - 1);
   return file;
+}
+
+Status LeaseConflict(const Lease& lease, std::string message) {
+  return {Code::kLeaseConflict, IsRecovery(lease.holder) ? Reason::kRecoveryInProgress : Reason::kNone, std::move(message)};
 }
 
 std::string HolderName(const Lease& lease) {

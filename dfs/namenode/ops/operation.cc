@@ -15,7 +15,6 @@ namespace tusk::dfs::namenode {
 namespace {
 
 constexpr size_t kMaxCallerBytes = 1024;
-constexpr std::string_view kGroupLookupText = "the groups of user ";
 
 // A single NameNode leaves the epoch out, because released DataNodes cannot read it.
 uint64_t TokenEpoch(const Core& core) { return core.replication.has_peers() ? core.options.epoch : 0; }
@@ -38,7 +37,7 @@ Status Admit(Core& core, wire::CallerId::Reader caller, std::optional<Answer>& k
   core.leases.Renew(client, core.clock.Now());
   if (core.state->HasAnswered(client, caller.getSequence())) return core.state->FindAnswer(client, caller.getSequence(), kept);
   if (effect == SpaceEffect::kFrees ? !core.safe_mode.allows_deletion() : core.safe_mode.on()) {
-    return Status(Code::kSafeMode, "the file system is in safe mode and does not change: " + core.safe_mode.reason());
+    return core.safe_mode.Refusal("the file system is in safe mode and does not change");
   }
   return SkipStampsOnce(core);
 }
@@ -81,14 +80,11 @@ Result<Identity> Identify(Core& core, wire::CallerId::Reader caller) {
   if (!core.options.permissions || user == core.options.superuser) return who;
   who.known = core.groups.Find(user);
   if (who.known == nullptr)
-    return Unavailable(std::string(kGroupLookupText) + std::string(user) + " are being looked up; ask again");
+    return Status(Code::kUnavailable, Reason::kGroupLookup,
+                  "the groups of user " + std::string(user) + " are being looked up; ask again");
   who.groups.assign(who.known->begin(), who.known->end());
   who.superuser = who.IsIn(core.options.supergroup);
   return who;
-}
-
-bool IsGroupLookup(const Status& status) {
-  return status.code() == Code::kUnavailable && status.message().starts_with(kGroupLookupText);
 }
 
 Task<Status> AwaitGroups(Core& core, const CallContext& call, std::string user) {

@@ -50,9 +50,8 @@ enum class SpaceEffect { kAny, kFrees };
 // What a mutation needs before it is proposed: the right to go on, or for a repeated request the kept answer. kSafeMode,
 // kNotLeader, kAborted, kInvalidArgument (a caller with a name beyond reason: it is kept with leases).
 Status Admit(Core& core, wire::CallerId::Reader caller, std::optional<Answer>& kept, SpaceEffect effect = SpaceEffect::kAny);
-// Who asks. kUnavailable: the user's groups are being looked up; AwaitGroups returns when they are known.
+// Who asks. Reason::kGroupLookup: the user's groups are being looked up; AwaitGroups returns when they are known.
 Result<Identity> Identify(Core& core, wire::CallerId::Reader caller);
-bool IsGroupLookup(const Status& status);
 Task<Status> AwaitGroups(Core& core, const CallContext& call, std::string user);
 // Before a writer is disturbed for the caller's sake: whether the caller may write what is at the path. kPermissionDenied.
 Status CheckMayWrite(Core& core, wire::CallerId::Reader caller, std::string_view path);

@@ -71,7 +71,7 @@ Status ApplyRename(Transaction& tx, const EditContext& context, const Renaming& 
   if (target.exists()) {
     if (!renaming.overwrite) return AlreadyExists(what() + to + " exists; delete it first, or overwrite it");
     if (Status gives_way = CheckReplaceable(tx, context, source, target, to, renaming.exact); !gives_way.ok()) {
-      return Status(gives_way.code(), what() + gives_way.message());
+      return gives_way.WithMessage(what() + gives_way.message());
     }
     RemoveTree(tx, target.inode(), context.time_ms);
   }

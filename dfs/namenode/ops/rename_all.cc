@@ -19,7 +19,8 @@ Status CheckStep(const View& view, const Identity& who, std::string_view from, s
   }
   TUSK_ASSIGN(const Walk target, WalkPath(view, to, AtEnd::kLink));
   TUSK_TRY(CheckAccess(view, who, to, {.parent = kWrite, .removal = true}));
-  return target.exists() ? AlreadyExists(std::string(to) + " exists; nothing was renamed") : OkStatus();
+  if (!target.exists()) return OkStatus();
+  return {Code::kAlreadyExists, Reason::kTargetExists, std::string(to) + " exists; nothing was renamed", std::string(to)};
 }
 
 Status RenameAndInherit(Transaction& tx, const EditContext& context, const Renaming& renaming, uint16_t umask) {

@@ -73,7 +73,8 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kGetXattrs> request, 
       TUSK_CO_TRY(CheckMayUse(who, ToView(name)));
       const auto at = std::find_if(shown.begin(), shown.end(), [&](const Xattr& xattr) { return xattr.name == ToView(name); });
       if (at == shown.end()) {
-        co_return FailedPrecondition("At least one of the attributes provided was not found: " + std::string(ToView(name)));
+        co_return Status(Code::kFailedPrecondition, Reason::kNoSuchAttribute,
+                         "At least one of the attributes provided was not found: " + std::string(ToView(name)));
       }
       named.push_back(*at);
     }

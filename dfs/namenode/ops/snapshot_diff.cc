@@ -189,7 +189,8 @@ Task<void> CompareNames(Core& core, InodeId directory, std::string path, DiffSid
 Result<uint64_t> FindSnapshot(const SnapshotTable& table, InodeId directory, const std::string& path, std::string_view name) {
   if (name.empty()) return uint64_t{0};
   if (const uint64_t number = table.Find(directory, name)) return number;
-  return NotFound("Cannot find the snapshot of directory " + path + " with name " + std::string(name));
+  return Status(Code::kNotFound, Reason::kNoSuchSnapshot,
+                "Cannot find the snapshot of directory " + path + " with name " + std::string(name));
 }
 
 // Returns the directory itself if it is snapshottable, or else the nearest such directory above it.

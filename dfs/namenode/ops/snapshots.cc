@@ -71,8 +71,9 @@ Status NotSnapshottable(std::string_view path) {
 Status CheckHasNoSnapshots(const Transaction& tx, InodeId tree, std::string_view path) {
   for (const auto& [directory, snapshots] : tx.snapshots.directories()) {
     if (snapshots.numbers.empty() || !IsBelow(tx, directory, tree)) continue;
-    return FailedPrecondition("The directory " + std::string(path) + " cannot be deleted since " + FullPath(tx, directory) +
-                              " is snapshottable and already has snapshots");
+    return Status(Code::kFailedPrecondition, Reason::kHasSnapshots,
+                  "The directory " + std::string(path) + " cannot be deleted since " + FullPath(tx, directory) +
+                      " is snapshottable and already has snapshots");
   }
   return OkStatus();
 }
@@ -106,7 +107,9 @@ Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::SNAPS
     return OkStatus();
   }
   const uint64_t number = tx.snapshots.Find(found.id, name);
-  if (number == 0) return NotFound("The snapshot " + name + " does not exist for directory " + std::string(path));
+  if (number == 0)
+    return Status(Code::kNotFound, Reason::kNoSuchSnapshot,
+                  "The snapshot " + name + " does not exist for directory " + std::string(path));
   SnapshotRecord record = tx.snapshots.Find(number)->record;
   if (action == SnapshotAction::RENAME) {
     record.name = new_name;

@@ -1,5 +1,6 @@
 #include "dfs/namenode/records/answer.h"
 
+#include "common/base/released_wording.h"
 #include "dfs/namenode/records/key.h"
 
 namespace tusk::dfs::namenode {
@@ -7,6 +8,43 @@ namespace {
 
 constexpr uint64_t kRecordFlag = 1;  // an inode follows
 constexpr uint64_t kDeletedFlag = 2;
+
+// Earlier releases read only the lowest 16 bits of the code's number, and the message up to a zero byte. So the reason and the
+// subject's size stand above those bits, and the subject behind that byte. They are left out if the released form implies them.
+constexpr uint64_t kStatesReasonBit = 1 << 16;
+constexpr int kReasonShift = 24;
+constexpr int kSubjectSizeShift = 32;
+
+bool FitsReleasedForm(const Status& status) {
+  const Status read = StatusOfReleasedWording(status.code(), status.message());
+  return read.reason() == status.reason() && read.subject() == status.subject();
+}
+
+void WriteKeptStatus(const Status& status, ByteWriter* out) {
+  if (status.ok() || FitsReleasedForm(status)) {
+    out->Number(static_cast<uint64_t>(status.code()));
+    out->Text(status.message());
+    return;
+  }
+  const std::string& subject = status.subject();
+  out->Number(static_cast<uint64_t>(status.code()) | kStatesReasonBit | static_cast<uint64_t>(status.reason()) << kReasonShift |
+              uint64_t{subject.size()} << kSubjectSizeShift);
+  out->Text(subject.empty() ? status.message() : status.message() + '\0' + subject);
+}
+
+std::optional<Status> ReadKeptStatus(ByteReader* in) {
+  const uint64_t number = in->Number();
+  const std::string_view text = in->Text();
+  const auto code = static_cast<Code>(static_cast<uint16_t>(number));
+  if (code == Code::kOk) return OkStatus();
+  if ((number & kStatesReasonBit) == 0) return StatusOfReleasedWording(code, std::string(text));
+  const auto reason = static_cast<Reason>(static_cast<uint8_t>(number >> kReasonShift));
+  const size_t subject_bytes = number >> kSubjectSizeShift;
+  if (subject_bytes == 0) return Status(code, reason, std::string(text));
+  if (subject_bytes >= text.size()) return std::nullopt;
+  const size_t subject_at = text.size() - subject_bytes;
+  return Status(code, reason, std::string(text.substr(0, subject_at - 1)), std::string(text.substr(subject_at)));
+}
 
 }  // namespace
 
@@ -24,8 +62,7 @@ void Write(const RetryMark& mark, const Answer& answer, ByteWriter* out) {
   out->Signed(mark.time_ms);
   out->Number(mark.acked);
   out->Number((answer.record ? kRecordFlag : 0) | (answer.deleted ? kDeletedFlag : 0));
-  out->Number(static_cast<uint64_t>(answer.status.code()));
-  out->Text(answer.status.message());
+  WriteKeptStatus(answer.status, out);
   out->Number(answer.inode.value());
   out->Number(answer.block.id.value());
   out->Number(answer.block.generation.value());
@@ -51,8 +88,9 @@ std::optional<RetryRecord> DecodeRetry(std::string_view bytes) {
   Answer& answer = record.answer;
   const uint64_t flags = in.Number();
   answer.deleted = (flags & kDeletedFlag) != 0;
-  const auto code = static_cast<Code>(in.Number());
-  answer.status = Status(code, std::string(in.Text()));
+  std::optional<Status> status = ReadKeptStatus(&in);
+  if (!status) return std::nullopt;
+  answer.status = std::move(*status);
   answer.inode = InodeId(in.Number());
   answer.block.id = BlockId(in.Number());
   answer.block.generation = Generation(in.Number());

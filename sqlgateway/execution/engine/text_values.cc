@@ -18,6 +18,7 @@
 #include "sqlgateway/language/hive/field_text.h"
 #include "sqlgateway/language/hive/number_functions.h"
 #include "sqlgateway/language/hive/time_text.h"
+#include "sqlgateway/values/protocol/reader_hints.h"
 #include "sqlgateway/values/types/number_text.h"
 
 namespace tusk::sql::engine {
@@ -306,7 +307,7 @@ Status ColumnReader::ReadText(std::string_view value, text::Spelling spelling, c
     return Refuse(sqlstate::kInvalidText,
                   text::QuoteValue(trimmed) + " does not fit the type " + types::DisplayName(type_) +
                       ", which was inferred from other rows",
-                  "Declare the columns in an external table.");
+                  kInferredTypeHint);
   }
   return Input(value, out);
 }

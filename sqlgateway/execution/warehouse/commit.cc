@@ -183,9 +183,13 @@ Status DeleteDropped(Context& context, const std::string& place, const std::stri
   return context.catalog.files().Delete(place, true, dfs::Trash::kSkip).status();
 }
 
+bool IsTargetTaken(const Status& status, const dfs::RenameStep& step) {
+  return status.reason() == Reason::kTargetExists && status.subject() == step.to;
+}
+
 Status CommitError(const Status& status, const Moves& moves) {
   for (const dfs::RenameStep& step : moves.steps) {
-    if (status.code() == Code::kAlreadyExists && status.message().find(step.to + " exists") != std::string::npos)
+    if (IsTargetTaken(status, step))
       return Refuse(sqlstate::kDuplicateTable, "relation \"" + step.to.substr(step.to.rfind('/') + 1) + "\" already exists");
   }
   switch (status.code()) {
@@ -235,9 +239,7 @@ Status Commit(Context& context, const std::vector<dfs::RenameStep>& file_moves) 
       changes.empty() ? (moves.steps.empty() ? OkStatus() : files.RenameAll(moves.steps))
                       : tables::Commit(files, changes, context.id, context.user, context.catalog.format(), moves.steps).status();
   context.names.ForgetMarks();
-  const auto is_taken = [&](const dfs::RenameStep& step) {
-    return committed.message().find(step.to + " exists") != std::string::npos;
-  };
+  const auto is_taken = [&](const dfs::RenameStep& step) { return IsTargetTaken(committed, step); };
   if (std::ranges::any_of(file_moves, is_taken)) return CommitError(Aborted(committed.message()), moves);
   if (!committed.ok()) return CommitError(committed, moves);
   Status incomplete;

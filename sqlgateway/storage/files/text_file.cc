@@ -10,6 +10,7 @@
 #include "common/text/utf16.h"
 #include "sqlgateway/storage/files/column_match.h"
 #include "sqlgateway/storage/files/record_text.h"
+#include "sqlgateway/values/protocol/reader_hints.h"
 #include "sqlgateway/values/protocol/sql_error.h"
 
 namespace tusk::sql::files {
@@ -220,9 +221,7 @@ Status TextFile::Detect(const FileOptions& options, std::span<const text::Declar
     text::CsvOptions csv = options.csv;
     csv.is_workbook = sheet_.has_value();
     auto layout = text::DetectCsvLayout(sample(), csv, declared);
-    if (!layout.ok())
-      return Refuse(sqlstate::kBadCopyFormat, layout.status().message(),
-                    "State the options header, skip and quote, or declare the columns.");
+    if (!layout.ok()) return Refuse(sqlstate::kBadCopyFormat, layout.status().message(), kUnknownLayoutHint);
     layout_ = std::move(*layout);
     if (options.normalize_names) std::ranges::transform(layout_.names, layout_.names.begin(), NormalizedName);
     if (!options.csv.header) TUSK_TRY(CheckHeaderNamesAColumn(layout_, declared));

@@ -5,6 +5,7 @@
 #include "common/cli/command_line.h"
 #include "common/text/ascii.h"
 #include "common/text/qualified_name.h"
+#include "sqlgateway/values/protocol/reader_hints.h"
 
 namespace tusk::sql::shell {
 namespace {
@@ -105,9 +106,9 @@ std::optional<int> ParseLoadFlags(std::vector<std::string> arguments, LoadFlags*
 }
 
 std::string FlagsAskedForBy(std::string_view message) {
-  if (message.find("State the options header, skip") != message.npos)
+  if (message.find(kUnknownLayoutHint) != message.npos)
     return "--skip N for the lines above the header, or --skip N --header false --columns A,B,... for all lines above the data";
-  if (message.find("does not fit the type") != message.npos) return "--all-varchar to load the columns of CSV as text";
+  if (message.find(kInferredTypeHint) != message.npos) return "--all-varchar to load the columns of CSV as text";
   std::string flags;
   for (const ReaderOption& option : kReaderOptions) {
     if (message.find(std::string(" ").append(option.name).append(" = ")) == message.npos) continue;

@@ -15,7 +15,7 @@ namespace {
 using std::chrono::milliseconds;
 using ::testing::HasSubstr;
 
-constexpr char kStartingAnswer[] = "the NameNode is starting or stopping; ask again";
+constexpr char kStartingAnswer[] = "the NameNode is starting or stopping";
 
 class FirstRequest : public ::testing::Test {
  protected:
@@ -45,18 +45,18 @@ class FirstRequest : public ::testing::Test {
 };
 
 TEST_F(FirstRequest, IsRepeatedUntilTheNameNodeServes) {
-  StartNameNode(12, Unavailable(kStartingAnswer));
+  StartNameNode(12, AskAgain(kStartingAnswer));
   EXPECT_EQ(MakeDirectory(milliseconds(60'000), milliseconds(60'000)), OkStatus());
   EXPECT_EQ(requests_, 13);
 }
 
 TEST_F(FirstRequest, OutlastsTheShortDeadlineBecauseTheNameNodeAnswers) {
-  StartNameNode(32, Unavailable(kStartingAnswer));
+  StartNameNode(32, AskAgain(kStartingAnswer));
   EXPECT_EQ(MakeDirectory(milliseconds(500), milliseconds(60'000)), OkStatus());
 }
 
 TEST_F(FirstRequest, EndsWithTheNameNodesReasonAfterTheTimeout) {
-  StartNameNode(1'000'000, Unavailable(kStartingAnswer));
+  StartNameNode(1'000'000, AskAgain(kStartingAnswer));
   EXPECT_THAT(MakeDirectory(milliseconds(500), milliseconds(1500)).message(), HasSubstr("is starting"));
 }
 

@@ -61,6 +61,18 @@ TEST(Status, ACopyHasAMessageOfItsOwn) {
   EXPECT_EQ(original, Status(Code::kOk, ""));
 }
 
+TEST(Status, KeepsItsReasonAndSubjectWhenItsMessageChanges) {
+  const Status taken(Code::kAlreadyExists, Reason::kTargetExists, "it is taken", "/a");
+  for (const Status& status : {Status(taken), taken.WithContext("cannot commit"), taken.WithMessage("other words")}) {
+    EXPECT_EQ(status.code(), Code::kAlreadyExists);
+    EXPECT_EQ(status.reason(), Reason::kTargetExists);
+    EXPECT_EQ(status.subject(), "/a");
+  }
+  EXPECT_EQ(OkStatus().WithMessage("words"), OkStatus());
+  EXPECT_EQ(OkStatus().reason(), Reason::kNone);
+  EXPECT_EQ(Unavailable("ask again").reason(), Reason::kNone);
+}
+
 TEST(Status, OnlyStatesThatPassAreRetryable) {
   std::set<Code> retryable;
   for (uint16_t code = 0; code <= static_cast<uint16_t>(Code::kInternal); ++code) {

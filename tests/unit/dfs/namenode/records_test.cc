@@ -79,6 +79,15 @@ TEST(Records, SurviveARoundTrip) {
   answer.nodes = {DataNodeId(1), DataNodeId(UINT64_MAX)};
   answer.deleted = true;
   EXPECT_EQ(DecodeRetry(Encode(RetryRecord{9, -8, 7, answer}))->answer, answer);
+  for (const Status& kept : {Status(Code::kAlreadyExists, Reason::kTargetExists, "other words", "/a/b"),
+                             Status(Code::kAlreadyExists, Reason::kTargetExists, "/a exists; nothing was renamed", "/a"),
+                             Status(Code::kQuotaExceeded, Reason::kSpaceQuota, "too many bytes"),
+                             NotFound("/The snapshot of a user does not exist")}) {
+    const Status read = DecodeRetry(Encode(RetryRecord{9, -8, 7, AnswerOf(kept)}))->answer.status;
+    EXPECT_EQ(read, kept);
+    EXPECT_EQ(read.reason(), kept.reason()) << kept;
+    EXPECT_EQ(read.subject(), kept.subject());
+  }
   Meta meta;
   meta.applied = 12;
   meta.last_time_ms = 34;

@@ -28,7 +28,7 @@ class WaitersTest : public ::testing::Test {
   }
 
   asio::io_context context;
-  Waiters<int> waiters{context, "late"};
+  Waiters<int> waiters{context, Unavailable("late")};
   std::set<int> ready;
   std::map<int, Code> answers;
 };
