@@ -22,7 +22,7 @@ std::string CheckQuery(const tables::Metadata& table) {
     tables::Field field = table.fields[i];
     if (TakesNumbers(field)) warehouse::SetFieldProperty(warehouse::field_property::kDefault, "", &field);
     const std::string shown = warehouse::ShownType(field), sent = "v" + std::to_string(i);
-    const SqlArgument name = SqlName(field.name);
+    const Sql name = SqlName(field.name);
     const auto as_stored = [&](const std::string& value) {
       const types::Type type = warehouse::ColumnType(field);
       const std::string typed = "CAST(" + value + " AS " + shown + ")";

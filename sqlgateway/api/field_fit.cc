@@ -78,7 +78,7 @@ Result<std::string> ReadList(const std::string& table, const tables::Metadata& m
     TUSK_ASSIGN(const tables::Field* column, Find(table, metadata, field));
     const KindNames& kind = NamesOf(field.kind);
     if (!Has(kind.reads, PlainType(*column))) return Misfit(table, *column, field);
-    const SqlArgument name = SqlName(field.name);
+    const Sql name = SqlName(field.name);
     list += list.empty() ? "" : ", ";
     list += kind.engine.empty() ? name.sql() : FormatSql("CAST({} AS {}) AS {}", name, RawSql(kind.engine), name);
   }

@@ -214,7 +214,7 @@ class AggregatePlanner {
   // Each row begins as a session of its own.
   std::string SessionsOfOneRow() const {
     const PgQuery__Alias* const alias = select_.from_clause[0]->range_function->alias;
-    const SqlArgument time = dialect::ShortSqlName(session_->time);
+    const Sql time = dialect::ShortSqlName(session_->time);
     return FormatSql(
         " FROM (SELECT *, {} AS window_start, {} + {} AS window_end, {} + {} AS window_time FROM {} AS timed WHERE {} IS NOT "
         "NULL) AS {}",

@@ -29,7 +29,7 @@ Result<std::string> PlacesOfRows(ViewQueries& queries, RowLookup& lookup, const 
                                  const NetChange& change) {
   std::vector<LookupKey> keys;
   for (const tables::Field& field : table.snapshot->metadata.fields) {
-    const SqlArgument column = SqlName(field.name);
+    const Sql column = SqlName(field.name);
     keys.push_back(
         {column.sql(), FormatSql("CAST({} AS {})", column, RawSql(engine::EngineType(field.type))), field.type.starts_with('{')});
   }

@@ -159,7 +159,7 @@ Result<std::vector<analyzer::SqlFunction>> ViewQueries::FindFunctions(const dial
 std::string ShownRows(const tables::Metadata& metadata, const std::string& stored, const std::string& more_columns) {
   std::vector<std::string> columns;
   for (const tables::Field& field : metadata.fields) {
-    const SqlArgument column = SqlName(field.name);
+    const Sql column = SqlName(field.name);
     const std::string shown = warehouse::ShownType(field);
     columns.push_back(shown.empty() ? column.sql() : FormatSql("CAST({} AS {}) AS {}", column, RawSql(shown), column));
   }

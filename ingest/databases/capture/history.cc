@@ -49,7 +49,7 @@ Status StoreChangedVersions(Workspace& workspace, const warehouse::Target& histo
 std::string RowDigests(const tables::Metadata& metadata, const std::string& from) {
   std::string texts;
   for (const tables::Field& field : metadata.fields) {
-    const SqlArgument name = SqlName(field.name);
+    const Sql name = SqlName(field.name);
     texts += FormatSql("strlen(CAST({} AS VARCHAR)), ':', CAST({} AS VARCHAR), ", name, name);
   }
   return FormatSql(

@@ -304,7 +304,7 @@ Status Replica::StoreChanges(const warehouse::Target& table, const StagedChanges
                        std::string(warehouse::kKindColumn);
   std::string old_values;
   for (size_t i = 0; i < source_.columns.size(); ++i) {
-    const SqlArgument name = SqlName(source_.columns[i].name);
+    const Sql name = SqlName(source_.columns[i].name);
     const std::string before = "\"tusk old " + std::to_string(i) + "\"";
     select += FormatSql(", {} AS {}{}", RawSql(staged.NewValue(i)), name,
                         RawSql(has_feed ? ", o.c" + std::to_string(i) + " AS " + before : ""));

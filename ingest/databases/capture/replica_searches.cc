@@ -31,7 +31,7 @@ Result<std::string> LoadTuples(Workspace& workspace, const warehouse::Target& ta
 }
 
 std::string KeyAsText(const tables::Field& field) {
-  const SqlArgument name = SqlName(field.name);
+  const Sql name = SqlName(field.name);
   return field.type == "binary" ? FormatSql("concat(chr(92), 'x', lower(hex({})))", name)
                                 : FormatSql("CAST({} AS VARCHAR)", name);
 }
@@ -56,7 +56,7 @@ Result<std::optional<Tuples>> Replica::FindKeys(const std::vector<size_t>& colum
   std::vector<sql::warehouse::LookupKey> lookup;
   std::string condition = "true", texts;
   for (const size_t column : columns) {
-    const SqlArgument name = SqlName(source_.columns[column].name);
+    const Sql name = SqlName(source_.columns[column].name);
     condition += FormatSql(" AND r.{} = w.k{}", name, lookup.size());
     lookup.push_back({name.sql(), "k" + std::to_string(lookup.size())});
   }

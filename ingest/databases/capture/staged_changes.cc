@@ -161,7 +161,7 @@ Status StagedChanges::ApplyByFile(const Store& store) const {
   TUSK_ASSIGN(const std::string places,
               workspace_.Keep("places", QueryOfOldRows(warehouse::StoredRows(context, searched_, files), "")));
   TUSK_TRY(CheckFoundOnce(places));
-  const auto store_part = [&](std::vector<tables::DataFile> searched, const SqlArgument& url) -> Status {
+  const auto store_part = [&](std::vector<tables::DataFile> searched, const Sql& url) -> Status {
     StagedChanges part = *this;
     part.files_ = std::move(searched);
     TUSK_ASSIGN(

@@ -42,9 +42,9 @@ class Connection {
   std::string Table(const TableName& table) const;
   virtual std::string Text(std::string_view text) const { return text::QuoteSqlString(text); }
   // These fill the holes of FormatSql in the server's dialect.
-  SqlArgument NameArgument(std::string_view name) const { return RawSql(Name(name)); }
-  SqlArgument TableArgument(const TableName& table) const { return RawSql(Table(table)); }
-  SqlArgument TextArgument(std::string_view text) const { return RawSql(Text(text)); }
+  Sql NameArgument(std::string_view name) const { return RawSql(Name(name)); }
+  Sql TableArgument(const TableName& table) const { return RawSql(Table(table)); }
+  Sql TextArgument(std::string_view text) const { return RawSql(Text(text)); }
   // Returns a literal that compares with the column, for a value in the form of a Field.
   virtual std::string Literal(const Column& column, std::string_view value) const = 0;
 

@@ -273,7 +273,7 @@ Status MysqlConnection::ReadRows(const Selection& selection, const RowHandler& t
   std::string list;
   std::vector<MysqlConversion> conversions;
   for (const Column& column : selection.columns) {
-    const SqlArgument name = NameArgument(column.name);
+    const Sql name = NameArgument(column.name);
     list += list.empty() ? "" : ", ";
     list += zone_minutes_ != 0 && column.source_type == "timestamp"
                 ? FormatSql("coalesce(CONVERT_TZ({}, @@time_zone, '+00:00'), {})", name, name)

@@ -37,7 +37,7 @@ pq::Parameters LibpqParameters(const Address& address) {
 
 // A type that Tusk lacks gets the text that psql shows. A cast can give another one, such as 10.0.0.1/32 for 10.0.0.1.
 std::string PostgresExpression(const Column& column) {
-  const SqlArgument name = SqlName(column.name);
+  const Sql name = SqlName(column.name);
   const bool is_unmapped = column.type == "text" && MapPostgresType(column.source_type) != column.source_type;
   return is_unmapped ? FormatSql("CASE WHEN num_nulls({}) = 0 THEN concat({}) END", name, name)
                      : FormatSql("{}::{}", name, RawSql(column.type));

@@ -54,7 +54,7 @@ Result<ExportSource> OpenExportSource(const ExportOptions& options, const config
 // Sqoop moves the rows through this table to get one transaction, and leaves it empty. That is the outcome here too.
 Status PrepareStagingTable(const Address& address, const Flags& flags) {
   TUSK_ASSIGN(const auto connection, Connect(address));
-  const SqlArgument table = connection->TableArgument({flags.Get("schema"), flags.Get("staging-table")});
+  const Sql table = connection->TableArgument({flags.Get("schema"), flags.Get("staging-table")});
   if (flags.Has("clear-staging-table")) return connection->Execute(FormatSql("DELETE FROM {}", table));
   TUSK_ASSIGN(const std::string rows, connection->Value(FormatSql("SELECT count(*) FROM {}", table)));
   if (rows == "0") return OkStatus();

@@ -35,7 +35,7 @@ bool IsTimeColumn(const Column& check) { return check.type == "date" || check.ty
 
 // A stamp in the future must not become the position, or all changes until then would be missed.
 std::string NotInFuture(const Connection& connection, const Column& check) {
-  const SqlArgument name = connection.NameArgument(check.name);
+  const Sql name = connection.NameArgument(check.name);
   if (check.type.ends_with("with time zone")) return FormatSql("{} <= CURRENT_TIMESTAMP(6)", name);
   const auto latest = std::chrono::system_clock::now().time_since_epoch() + kEasternmostZone;
   const int64_t micros = std::chrono::duration_cast<std::chrono::microseconds>(latest).count();

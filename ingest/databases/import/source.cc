@@ -93,7 +93,7 @@ Result<uint64_t> Source::Count(const std::string& condition) const {
 }
 
 Result<std::string> Source::Max(const Column& column, const std::string& condition) const {
-  const SqlArgument name = reader().NameArgument(column.name);
+  const Sql name = reader().NameArgument(column.name);
   std::string greatest;
   TUSK_TRY(reader().ReadRows({"(" + Statement(FormatSql("max({}) AS {}", name, name), condition) + ") tusk_max", {column}},
                              [&](Row row) {

@@ -13,13 +13,13 @@ Result<std::string> UnchangedRows(const ImportOptions& options, const Source& so
   std::string same_key, earlier;
   for (const std::string& name : options.merge_key) {
     TUSK_ASSIGN(const size_t index, source.IndexOf("--merge-key", name));
-    const SqlArgument column = SqlName(source.columns()[index].name);
+    const Sql column = SqlName(source.columns()[index].name);
     same_key += (same_key.empty() ? "" : " AND ") + FormatSql("o.{} = n.{}", column, column);
   }
   // Each file is named, so that exactly those are read which will be replaced.
   for (size_t i = 0; i < request.earlier.size(); ++i) {
     const std::string table = "tusk_earlier_" + std::to_string(i);
-    const SqlArgument location = SqlString("dfs://" + request.earlier[i]);
+    const Sql location = SqlString("dfs://" + request.earlier[i]);
     // A field without a column would be dropped silently.
     TUSK_ASSIGN(const QueryResult fields, gateway.Query(FormatSql("SELECT * FROM {} LIMIT 0", location)));
     for (const std::string& field : fields.names) {

@@ -57,7 +57,7 @@ class ChangeTablePoller final : public TablePoller {
       selection.columns.push_back(std::move(column));
     };
     for (const size_t index : table.copy.key) {
-      const SqlArgument name = connection.NameArgument(table.selection.columns[index].name);
+      const Sql name = connection.NameArgument(table.selection.columns[index].name);
       on += (on.empty() ? "" : " AND ") + FormatSql("t.{} = c.{}", name, name);
       add("c.", table.selection.columns[index]);
     }

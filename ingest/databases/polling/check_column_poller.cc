@@ -37,7 +37,7 @@ class CheckColumnPoller final : public TablePoller {
 
   Result<bool> Poll(Connection& connection, const PolledTable& table, PolledChanges& changes) override {
     const auto began = std::chrono::steady_clock::now();
-    const SqlArgument column = connection.NameArgument(table.marker.name);
+    const Sql column = connection.NameArgument(table.marker.name);
     const std::string& settled = watermark_.settled();
     const std::string is_above =
         settled.empty() ? "" : FormatSql("{} > {}", column, RawSql(connection.Literal(table.marker, settled)));
@@ -64,7 +64,7 @@ class CheckColumnPoller final : public TablePoller {
 
   // A timestamp in the future is left out, because it would hide all changes until then.
   static Result<std::string> GreatestValue(Connection& connection, const PolledTable& table, const std::string& condition) {
-    const SqlArgument column = connection.NameArgument(table.marker.name);
+    const Sql column = connection.NameArgument(table.marker.name);
     const std::string from = FormatSql("(SELECT max({}) AS {} FROM {} WHERE {}{}) newest", column, column,
                                        RawSql(table.selection.from), RawSql(condition.empty() ? "1 = 1" : condition),
                                        RawSql(IsTimestamp(table) ? FormatSql(" AND {} <= CURRENT_TIMESTAMP", column) : ""));

@@ -117,7 +117,7 @@ Result<CheckResult> RunProfileCheck(Connection& gateway, const ProfileCheck& che
 
 // Returns five aggregates: the values that are not NULL, the distinct ones, the blank ones, the least and the greatest.
 std::string ColumnAggregates(const Column& column) {
-  const SqlArgument name = SqlName(column.name);
+  const Sql name = SqlName(column.name);
   const std::string base = column.source_type.ends_with("]") ? "" : BaseType(column.source_type);
   const bool is_text = base == "text" || base == "bpchar" || base.starts_with("character");
   std::string range = "NULL, NULL";

@@ -62,7 +62,7 @@ class PostgresSink final : public Sink {
 
   Result<std::vector<TargetColumn>> Describe(const TableName& table) override {
     const std::string name = connection_->Table(table);
-    const SqlArgument literal = SqlString(name);
+    const Sql literal = SqlString(name);
     TUSK_ASSIGN(const std::string kind,
                 connection_->Value(FormatSql("SELECT relkind FROM pg_class WHERE oid = {}::regclass", literal)));
     if (kind != "r" && kind != "p") return FailedPrecondition(name + " is a view or a foreign table; write to a table");

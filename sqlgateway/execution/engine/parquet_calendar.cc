@@ -90,7 +90,7 @@ void RefuseJulianDates(duckdb::ClientContext& client, duckdb::BaseFileReader& fi
   if (stored == file.columns.end()) return;
   const auto statistics = IsCalendarType(stored->type) ? file.GetStatistics(client, stored->name) : nullptr;
   if (!MayHaveEarlyDates(stored->type, statistics.get())) return;
-  const SqlArgument url = SqlString(file.GetFileName());
+  const Sql url = SqlString(file.GetFileName());
   duckdb::Connection connection(*client.db);
   connection.context->registered_state->GetOrCreate<duckdb::ClientContextState>(kCalendarCheck);
   // Spark has recorded its version since 2.4.5, and a separate mode for INT96 since 3.1.

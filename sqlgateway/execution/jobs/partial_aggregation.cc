@@ -105,7 +105,7 @@ class AggregationSteps {
     const auto [entry, is_new] = value_sets_.try_emplace({arguments, filter});
     ValueSet& set = entry->second;
     if (!is_new) return set;
-    const SqlArgument condition = RawSql(FormatSql("copy_id = {} AND {}", flags_.names.size(), RawSql(filter)));
+    const Sql condition = RawSql(FormatSql("copy_id = {} AND {}", flags_.names.size(), RawSql(filter)));
     set.flag = flags_.Add(FormatSql("coalesce({}, false)", condition));
     for (const std::string& argument : arguments)
       set.columns.push_back(arguments_.Add(FormatSql("CASE WHEN {} THEN {} END", condition, RawSql(argument))));
@@ -172,10 +172,10 @@ class AggregationSteps {
                                       RawSql(set.flag), RawSql(position), RawSql(weight_)));
       return FormatSql("any_value({})", RawSql(column));
     };
-    const SqlArgument fraction = RawSql(percentile.fraction);
+    const Sql fraction = RawSql(percentile.fraction);
     if (!percentile.is_continuous)
       return pick(set.columns.back(), FormatSql("tusk_percentile_subscript({}, group_rows) - 1", fraction));
-    const SqlArgument position = RawSql(FormatSql("tusk_percentile_position({}, group_rows)", fraction));
+    const Sql position = RawSql(FormatSql("tusk_percentile_position({}, group_rows)", fraction));
     const std::string below = FormatSql("CAST(floor({}) AS BIGINT)", position);
     const std::string lower = pick(set.columns[0], below);
     const std::string upper = pick(set.columns[0], FormatSql("CAST(ceil({}) AS BIGINT)", position));

@@ -90,7 +90,7 @@ std::string RankOverRanges(const BoundWindowExpression& window, const std::strin
   const auto global = [&](const char* call) {
     return RawSql(FormatSql("({} + {} OVER ({}))", RawSql(counts.preceding), RawSql(call), RawSql(order)));
   };
-  const SqlArgument total = RawSql(counts.total), row = global("row_number()");
+  const Sql total = RawSql(counts.total), row = global("row_number()");
   switch (window.GetExpressionType()) {
     case ExpressionType::WINDOW_RANK: return global("rank()").sql();
     case ExpressionType::WINDOW_RANK_DENSE: return global("dense_rank()").sql();

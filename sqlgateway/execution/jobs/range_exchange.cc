@@ -42,7 +42,7 @@ TaskCounts CountAcrossTasks(FragmentBuilder& builder, Dataset& rows, const std::
 
 Dataset AppendGroupPositions(FragmentBuilder& builder, Dataset ranges, const std::string& group_key, const std::string& sort_key,
                              const std::string& weight) {
-  const SqlArgument group = RawSql(group_key), rows = RawSql(weight);
+  const Sql group = RawSql(group_key), rows = RawSql(weight);
   // Only the first and the last group of a task can continue in other tasks.
   const Dataset edges = ranges.Select({group_key, FormatSql("sum({})", rows)}, {"k", "n"}, "GROUP BY 1")
                             .Append({"getvariable('task')"}, {"task"}, "QUALIFY k = min(k) OVER () OR k = max(k) OVER ()");

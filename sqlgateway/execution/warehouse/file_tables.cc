@@ -59,7 +59,7 @@ int HiveLengthOf(const files::OptionList& options, const std::string& column) {
 
 // In a text file, Hive cuts a field to its column's length, and reads a number beyond a tinyint as NULL.
 std::string WithinHiveType(const std::string& value, const TextColumn& column, const files::OptionList& options) {
-  const SqlArgument raw = RawSql(value);
+  const Sql raw = RawSql(value);
   if (types::EngineTypeOf(column.type) == "TINYINT") return FormatSql("CASE WHEN {} BETWEEN -128 AND 127 THEN {} END", raw, raw);
   const int length = HiveLengthOf(options, column.name);
   return length > 0 ? FormatSql("left({}, {})", raw, RawSql(std::to_string(length))) : value;

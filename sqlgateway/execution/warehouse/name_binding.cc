@@ -147,7 +147,7 @@ Result<engine::Found> NameResolver::RowsOf(const catalog::Relation& table) {
 Result<engine::Found> NameResolver::RowsOfPartitions(const tables::SnapshotPtr& table, const std::string& folder) {
   std::string columns, converted;
   for (const tables::Field& field : table->metadata.fields) {
-    const SqlArgument column = SqlName(field.name);
+    const Sql column = SqlName(field.name);
     const std::string shown = ShownType(field), comma = columns.empty() ? "" : ", ";
     columns += comma + column.sql();
     converted += comma + (shown.empty() ? column.sql() : FormatSql("CAST({} AS {}) AS {}", column, RawSql(shown), column));
@@ -187,7 +187,7 @@ Result<engine::Found> NameResolver::RowsAt(tables::SnapshotPtr snapshot, const s
   if (plain && !reads_scales_ && !granted_ && more_rows.empty()) return engine::Found(std::move(data));
   std::string list;
   for (const tables::Field& field : fields) {
-    const SqlArgument column = SqlName(field.name);
+    const Sql column = SqlName(field.name);
     const std::string shown = ShownType(field);
     list += list.empty() ? "" : ", ";
     if (granted_ && !granted_->contains(field.name)) {

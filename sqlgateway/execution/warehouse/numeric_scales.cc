@@ -52,7 +52,7 @@ std::string MarkWithScales(NameResolver& names, engine::TableData data) {
   std::vector<tables::Field> scales;
   std::vector<std::string> columns;
   for (const tables::Field& field : data.snapshot->metadata.fields) {
-    const SqlArgument column = SqlName(field.name);
+    const Sql column = SqlName(field.name);
     columns.push_back(column.sql());
     if (!MayHaveScales(*data.snapshot, field)) continue;
     scales.push_back({ScaleColumnOf(field), "short"});

@@ -31,7 +31,7 @@ Result<std::vector<std::vector<std::string>>> QueryFooters(engine::Engine& engin
 }
 
 Result<ParquetSchema> ReadParquetSchema(engine::Engine& engine, const std::string& url, bool binary_as_string) {
-  const SqlArgument file = SqlString(url);
+  const Sql file = SqlString(url);
   TUSK_ASSIGN(const auto rows,
               engine.RunOnOwnConnection(
                   FormatSql("SELECT * FROM read_parquet({}, hive_partitioning = false, binary_as_string = {}) LIMIT 0", file,

@@ -113,7 +113,7 @@ std::optional<std::string> FormerColumns(const dialect::Reference& reference, co
     list += list.empty() ? "" : ", ";
     // A bare name of a dropped column could be taken for an alias, or for a column of an outer query.
     if (have_moved) list += FormatSql("{}.", dialect::ShortSqlName(reference.name.name));
-    const SqlArgument name = dialect::ShortSqlName(after[i]);
+    const Sql name = dialect::ShortSqlName(after[i]);
     list += is_new_name ? FormatSql("{} AS {}", name, dialect::ShortSqlName(before[i])) : name.sql();
   }
   if (!differs || reference.kind != dialect::Reference::Kind::kRelation) return std::nullopt;

@@ -31,7 +31,7 @@ Result<std::string> AnalyzeCondition(Context& context, const std::string& text, 
 
 Result<std::string> UserTypeCondition(Context& context, const tables::Field& field) {
   const UserTypeUse use = UserTypeOf(field).value();
-  const SqlArgument column = dialect::ShortSqlName(field.name);
+  const Sql column = dialect::ShortSqlName(field.name);
   const std::string cast =
       FormatSql("CAST({} AS {}{})", column, RawSql(QualifiedName(use.name)), RawSql(use.is_array ? "[]" : ""));
   TUSK_ASSIGN(const analyzer::Expression checked, AnalyzeExpression(context, cast, {{field.name, ColumnType(field)}}));

@@ -28,7 +28,7 @@ std::string ComparedUpsertKey(const tables::Metadata& metadata, const std::strin
 std::string QueryOfUpsertChanges(const Target& target, const std::vector<std::string>& key, const std::string& stored) {
   std::string keys, same_key, values;
   for (const std::string& column : key) {
-    const SqlArgument name = SqlName(column);
+    const Sql name = SqlName(column);
     const std::string compared = ComparedUpsertKey(target.snapshot->metadata, column);
     keys += FormatSql("{} AS {}, ", RawSql(compared), name);
     same_key += (same_key.empty() ? "" : " AND ") + FormatSql("({}) IS NOT DISTINCT FROM latest.{}", RawSql(compared), name);

@@ -84,7 +84,7 @@ std::string RowSource(Context& context, const Target& target, const std::vector<
                                  : MarkWithScales(context.names, {target.snapshot, target.relation.folder, has_places});
   std::string list;
   for (const tables::Field& field : target.snapshot->metadata.fields) {
-    const SqlArgument column = SqlName(field.name);
+    const Sql column = SqlName(field.name);
     const std::string shown = ShownType(field);
     list += (list.empty() ? "" : ", ") +
             (shown.empty() ? column.sql() : FormatSql("CAST({} AS {}) AS {}", column, RawSql(shown), column));
@@ -170,7 +170,7 @@ std::string FittedColumns(const Target& target, const std::vector<std::string>& 
   for (size_t i = 0; i < metadata.fields.size(); ++i) {
     const tables::Field& field = metadata.fields[i];
     const std::string type = engine::EngineType(field.type), shown = ShownType(field);
-    const SqlArgument column = SqlName(field.name);
+    const Sql column = SqlName(field.name);
     std::string value = AsTypeOfColumn(field, values[i].empty() ? DefaultOf(field) : values[i]);
     // A column is read with the engine's cast to JSON, which refuses unpaired surrogates. Such a value must not be stored.
     if (shown.starts_with("JSON")) value = "CAST(CAST(" + value + " AS " + type + ") AS " + shown + ")";
@@ -220,7 +220,7 @@ LoadQuery PlanLoad(Context& context, const Target& target, const std::vector<siz
     std::string list;
     for (size_t i = 0; i < values.size(); ++i) {
       const tables::Field& field = target.snapshot->metadata.fields[i];
-      const SqlArgument column = SqlName(field.name);
+      const Sql column = SqlName(field.name);
       list += (i == 0 ? "" : ", ") +
               FormatSql("{} AS {}", RawSql(AsTypeOfColumn(field, values[i].empty() ? DefaultOf(field) : values[i])), column);
       values[i] = FormatSql("{}.{}", SqlName(target.relation.name), column);

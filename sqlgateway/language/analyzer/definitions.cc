@@ -31,7 +31,7 @@ Result<Value> AnalyzeRowExpression(Scope& scope, const std::string& text, const 
     const bool is_stored_as_string = (category == 'U' && column.type.oid != types::oid::kBytea) || category == 'T' ||
                                      column.type.oid == types::oid::kTime || column.type.oid == types::oid::kTimeTz ||
                                      types::EngineTypeOf(StorageTypeOf(column.type)).starts_with("TUSK_NUMERIC");
-    const SqlArgument name = alias.empty() ? SqlName(column.name) : SqlName(alias, column.name);
+    const Sql name = alias.empty() ? SqlName(column.name) : SqlName(alias, column.name);
     values.push_back(
         {column.name, ReadStored(is_stored_as_string
                                      ? FormatSql("CAST({} AS {})", name, RawSql(types::EngineTypeOf(StorageTypeOf(column.type))))

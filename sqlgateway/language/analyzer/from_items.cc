@@ -99,7 +99,7 @@ Result<FromSource> AnalyzeSubquerySource(Scope& scope, const PgQuery__RangeSubse
 
 Result<FromSource> AnalyzeWindowSource(Scope& scope, const PgQuery__FuncCall& call, const PgQuery__Alias* alias) {
   TUSK_ASSIGN(const dialect::WindowCall window, dialect::ReadWindowCall(call));
-  const SqlArgument name = dialect::ShortSqlName(alias != nullptr ? alias->aliasname : dialect::StringOf(call.funcname[0]));
+  const Sql name = dialect::ShortSqlName(alias != nullptr ? alias->aliasname : dialect::StringOf(call.funcname[0]));
   TUSK_ASSIGN(const auto parsed,
               dialect::Parse(FormatSql("SELECT FROM ({}) AS {}", RawSql(dialect::WindowQuery(window)), name), {}));
   // Positions in that text mean nothing to the client.

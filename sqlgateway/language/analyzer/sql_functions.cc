@@ -184,7 +184,7 @@ Result<Value> ForEachRow(Scope& scope, const SqlFunction& function, const Call& 
   if (!is_stored_expression && !scope.sees_groups) {
     for (const Range& range : scope.ranges) {
       if (range.columns.empty()) continue;
-      const SqlArgument column = RawSql(range.columns[0].value.sql);
+      const Sql column = RawSql(range.columns[0].value.sql);
       if (scope.uses) scope.uses->columns.push_back(range.columns[0].value.sql);
       return Renamed(body, FormatSql("(SELECT {} WHERE {} IS NULL OR {} IS NOT NULL)", RawSql(body.sql), column, column));
     }

@@ -120,9 +120,9 @@ std::string WindowColumnsText(const std::string& start, const std::string& last,
 
 // Sessions that touch are merged, as in Flink.
 std::string SessionQuery(const WindowCall& call, const std::string& rows) {
-  const SqlArgument time = ShortSqlName(call.time);
-  const SqlArgument begins = ShortSqlName(std::string(kWindowHelperPrefix) + "begins");
-  const SqlArgument number = ShortSqlName(std::string(kWindowHelperPrefix) + "number");
+  const Sql time = ShortSqlName(call.time);
+  const Sql begins = ShortSqlName(std::string(kWindowHelperPrefix) + "begins");
+  const Sql number = ShortSqlName(std::string(kWindowHelperPrefix) + "number");
   std::string keys;
   for (const std::string& key : call.keys) keys += (keys.empty() ? "" : ", ") + Identifier(key);
   const std::string in_order = FormatSql(" OVER ({} ORDER BY {})", RawSql(keys.empty() ? "" : "PARTITION BY " + keys), time);

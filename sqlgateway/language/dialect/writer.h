@@ -38,7 +38,7 @@ struct TranslationContext {
 size_t PositionOf(std::string_view source, int location);
 std::string Identifier(std::string_view name);  // a, "A", "select"
 // Fills a hole of FormatSql with Identifier(name), for text that users see or that is stored.
-SqlArgument ShortSqlName(std::string_view name);
+Sql ShortSqlName(std::string_view name);
 
 // Large because the grammar is: a method for each kind of node, and they call each other.
 class Writer {

@@ -202,7 +202,7 @@ std::string Identifier(std::string_view name) {
   return is_bare ? std::string(name) : text::QuoteSqlName(name);
 }
 
-SqlArgument ShortSqlName(std::string_view name) { return RawSql(Identifier(name)); }
+Sql ShortSqlName(std::string_view name) { return RawSql(Identifier(name)); }
 
 void Writer::ListOf(Nodes list, const std::function<void(const Node&)>& write) {
   for (size_t i = 0; i < list.size(); ++i) {

@@ -85,7 +85,7 @@ Status AddRegexOptions(const Properties& properties, FileFormat* format) {
 Result<std::string> FieldExpression(const FileFormat& format, const Value& value, bool is_only_field) {
   const std::string delimiter = *format.Option("delimiter"), quote = *format.Option("quote"),
                     escape = format.Option("escape").value_or("");
-  const SqlArgument null = SqlString(quote.empty() ? *format.Option("null") : "", text::SqlDialect::kDuckDb);
+  const Sql null = SqlString(quote.empty() ? *format.Option("null") : "", text::SqlDialect::kDuckDb);
   if (value.type.IsComplex() && quote.empty()) {
     const std::string separators =
         delimiter + *format.Option("collection_delimiter") + *format.Option("map_key_delimiter") + "\4\5\6\7\10";

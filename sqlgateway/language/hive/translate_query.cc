@@ -89,7 +89,7 @@ Relation Translator::TranslateQuery(const Query& query, const Scope* outer, cons
       const Scope renamed = ScopeOf(relation, table.name, table.columns);
       relation = Project(renamed, renamed.fields, renamed.order, false);
     }
-    const SqlArgument name = SqlName("with " + NewAlias());
+    const Sql name = SqlName("with " + NewAlias());
     definitions.push_back(
         FormatSql("{} AS ({})", name, RawSql(std::exchange(relation.sql, FormatSql("SELECT * FROM {}", name)))));
     common_tables_.emplace_back(table.name, std::move(relation));

@@ -16,14 +16,14 @@ namespace tusk::sql::metastore {
 namespace {
 
 // The shell would replace ${NAME}, also within quotes.
-SqlArgument ScriptString(const std::string& value) {
+Sql ScriptString(const std::string& value) {
   const std::string quoted = SqlString(value, text::SqlDialect::kHive).sql();
   std::string escaped;
   for (const char c : quoted) escaped += c == '{' && escaped.ends_with('$') ? std::string("\\173") : std::string(1, c);
   return RawSql(escaped);
 }
 
-SqlArgument ScriptName(const std::string& name) { return SqlName(name, text::SqlDialect::kHive); }
+Sql ScriptName(const std::string& name) { return SqlName(name, text::SqlDialect::kHive); }
 
 std::string ScriptType(const hive::Type& type) {
   if (!type.IsComplex()) return hive::HiveName(type);

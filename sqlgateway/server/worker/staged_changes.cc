@@ -24,7 +24,7 @@ Result<std::string> StagedChanges::Stage(const warehouse::Target& target, const 
   staged->metadata.fields = {{std::string(kFile), "string"}, {std::string(kRow), "long"}, {std::string(kKind), "string"}};
   std::string stored = warehouse::ColumnList(staged->metadata), shown = stored;
   for (const tables::Field& field : target.snapshot->metadata.fields) {
-    const SqlArgument column = SqlName(field.name);
+    const Sql column = SqlName(field.name);
     staged->metadata.fields.push_back({field.name, field.type});
     if (warehouse::KeepsScale(field)) {
       warehouse::SetFieldProperty(warehouse::field_property::kKeepsScale, "true", &staged->metadata.fields.back());

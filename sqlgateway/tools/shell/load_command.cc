@@ -60,7 +60,7 @@ class FileLoad {
   }
 
  private:
-  SqlArgument Table() const { return flags_.schema ? SqlName(*flags_.schema, flags_.table) : SqlName(flags_.table); }
+  Sql Table() const { return flags_.schema ? SqlName(*flags_.schema, flags_.table) : SqlName(flags_.table); }
 
   Result<ResultPointer> Execute(const std::string& sql) {
     const CancelOnInterrupt cancel(connection_.get());

@@ -131,7 +131,7 @@ class PostgresSource final : public ChangeSource {
     for (const std::string& name : publications_) names += (names.empty() ? "" : ",") + text::QuoteSqlName(name);
     TUSK_ASSIGN(auto session, PostgresSession::Open(address_, PostgresSession::Use::kReplication));
     if (survives_failover_) {
-      const SqlArgument value = RawSql(*survives_failover_ ? "true" : "false");
+      const Sql value = RawSql(*survives_failover_ ? "true" : "false");
       TUSK_TRY(
           QueryWhenSlotIsFree(*session, FormatSql("ALTER_REPLICATION_SLOT {} (FAILOVER {})", SqlName(slot_), value)).status());
     }

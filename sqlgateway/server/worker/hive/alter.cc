@@ -133,7 +133,7 @@ Status RenameDeltaPartition(Work& work, const HiveTable& table, const PartitionK
   const auto literal = [](const std::optional<std::string>& value) { return value ? SqlString(*value) : RawSql("NULL"); };
   std::vector<std::string> assignments, conditions;
   for (size_t i = 0; i < from.size(); ++i) {
-    const SqlArgument column = SqlName(table.partition_columns()[i].name);
+    const Sql column = SqlName(table.partition_columns()[i].name);
     assignments.push_back(FormatSql("{} = {}", column, literal(to[i])));
     conditions.push_back(FormatSql("{} IS NOT DISTINCT FROM {}", column, literal(from[i])));
   }

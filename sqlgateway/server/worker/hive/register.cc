@@ -98,7 +98,7 @@ catalog::Definition ViewOfOtherEngine(const hive::CreateTable& view, const std::
   catalog::Definition definition;
   const SqlError error{std::string(sqlstate::kNotSupported), "the view is written in the dialect of " + engine, "",
                        "Read it with that engine."};
-  const SqlArgument message = SqlString(EncodeSqlError(error), text::SqlDialect::kDuckDb);
+  const Sql message = SqlString(EncodeSqlError(error), text::SqlDialect::kDuckDb);
   // With NULL as a value, the optimizer could find a condition false, and never raise the error.
   std::vector<std::string> values;
   for (const hive::Column& column : view.columns) {

@@ -82,15 +82,15 @@ const char* EqualityOfKey(const ConflictKey& key) { return key.index.nulls_not_d
 
 // Deletes the undecided proposed rows that have a key in common with one of `rows`.
 Status DropRowsWithKeysOf(Work& work, const ConflictKeys& keys, const std::string& rows) {
-  const SqlArgument proposed = RawSql(kExcluded);
+  const Sql proposed = RawSql(kExcluded);
   for (const ConflictKey& key : keys) {
     std::vector<std::string> items, matches;
     for (const std::string& value : key.values) {
-      const SqlArgument name = SqlName("tusk_key_" + std::to_string(items.size()));
+      const Sql name = SqlName("tusk_key_" + std::to_string(items.size()));
       items.push_back(FormatSql("{} AS {}", RawSql(value), name));
       matches.push_back(FormatSql("a.{}{}b.{}", name, RawSql(EqualityOfKey(key)), name));
     }
-    const SqlArgument list = RawSql(text::Join(items)), applies = RawSql(key.applies);
+    const Sql list = RawSql(text::Join(items)), applies = RawSql(key.applies);
     const std::string removal = FormatSql(
         "DELETE FROM {} WHERE tusk_stays IS NULL AND tusk_position IN (SELECT tusk_position FROM (SELECT tusk_position, {} FROM "
         "{} WHERE {}) AS a "
@@ -165,7 +165,7 @@ Status DropRowsAfterRepeatedKey(Work& work, const ConflictKeys& keys) {
 // In each round, the rows stay that are the first with each of their keys, and the rows go that have one of these keys.
 Status DropConflictingRows(Work& work, const warehouse::Target& target, const ConflictKeys& keys) {
   if (keys.empty()) return OkStatus();
-  const SqlArgument proposed = RawSql(kExcluded);
+  const Sql proposed = RawSql(kExcluded);
   std::vector<std::string> is_first;
   for (const ConflictKey& key : keys) {
     is_first.push_back(FormatSql("(NOT ({}) OR row_number() OVER (PARTITION BY {}, {} ORDER BY tusk_position) = 1)",

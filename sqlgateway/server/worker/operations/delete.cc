@@ -22,7 +22,7 @@ bool HasSameFiles(const tables::Snapshot& scanned, const tables::Snapshot& table
 
 // Returns the files if the statement deletes all of their rows and no others, and nothing needs the values of these rows.
 std::optional<engine::CountedFiles> FindWhollyDeletedFiles(Work& work, const warehouse::Target& target,
-                                                           const dialect::Delete& erase, const SqlArgument& alias) {
+                                                           const dialect::Delete& erase, const Sql& alias) {
   const tables::Snapshot& table = *target.snapshot;
   if (!erase.where.empty() && table.metadata.partition_columns.empty()) return std::nullopt;
   if (!erase.with.empty() || !erase.using_tables.empty() || !erase.returning.empty() || work.gathered != nullptr)
@@ -52,7 +52,7 @@ Result<Outcome> Run(Work& work, const dialect::Delete& erase) {
   TUSK_ASSIGN(const warehouse::Target target, OpenForChange(work, erase));
   if (warehouse::HasAttachedPartitions(target.snapshot->metadata)) return RunOnPartitions(work, target, erase);
   const std::string name = erase.alias.empty() ? erase.table.name : erase.alias;
-  const SqlArgument alias = SqlName(name);
+  const Sql alias = SqlName(name);
   if (const auto whole = FindWhollyDeletedFiles(work, target, erase, alias)) {
     TUSK_TRY(RemoveWholeFiles(work, target, *whole));
     return Returning(work, "", name, "DELETE", whole->rows);

@@ -26,7 +26,7 @@ constexpr std::string_view kExportScheme = "dfs://";
 // The NameNode renames so many paths in one step.
 constexpr size_t kMaxExportRenames = 1000;
 
-SqlArgument SqlStringList(const std::vector<std::string>& items) {
+Sql SqlStringList(const std::vector<std::string>& items) {
   std::string list;
   for (const std::string& item : items) list += list.empty() ? SqlString(item).sql() : FormatSql(", {}", SqlString(item));
   return RawSql(list);

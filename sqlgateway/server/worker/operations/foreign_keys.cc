@@ -102,7 +102,7 @@ std::string QueryOfVanishedKeys(Work& work, const warehouse::Target& target, con
   const std::vector<std::string>& columns = vanished.referring->key.referenced_columns;
   std::string list, differs;
   for (size_t i = 0; i < columns.size(); ++i) {
-    const SqlArgument column = SqlName(columns[i]);
+    const Sql column = SqlName(columns[i]);
     const std::string number = std::to_string(i);
     const std::string before = warehouse::ComparedColumn(target.snapshot->metadata, columns[i], FormatSql("old.{}", column)),
                       after = warehouse::ComparedColumn(target.snapshot->metadata, columns[i], FormatSql("new.{}", column));

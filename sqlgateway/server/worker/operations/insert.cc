@@ -30,7 +30,7 @@ Status CheckProposedRows(Work& work, const warehouse::Target& target) {
 
 // A proposed row has no effect if it fails the WHERE clause of DO UPDATE, unless an earlier one has updated the same row.
 Status DropRowsWithoutEffect(Work& work, const warehouse::Target& target, const dialect::Merge& merge, const std::string& where) {
-  const SqlArgument alias = SqlName(merge.alias);
+  const Sql alias = SqlName(merge.alias);
   const std::string matches = FormatSql(
       "SELECT excluded.tusk_position, bool_or(({}) IS TRUE) OVER (PARTITION BY {}.tusk_file, {}.file_row_number ORDER BY "
       "excluded.tusk_position) AS is_updated FROM {} AS {} JOIN {} ON {}",

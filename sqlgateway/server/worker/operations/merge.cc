@@ -59,8 +59,8 @@ Result<std::string> QueryOfMerge(Work& work, const warehouse::Target& target, co
     }
     if (!columns.empty()) TUSK_TRY(warehouse::PlacesOf(target, columns).status());
   }
-  const SqlArgument rows = RawSql(warehouse::RowSource(work, target) + " AS " + alias);
-  const SqlArgument source = RawSql(merge.source), condition = RawSql(merge.condition);
+  const Sql rows = RawSql(warehouse::RowSource(work, target) + " AS " + alias);
+  const Sql source = RawSql(merge.source), condition = RawSql(merge.condition);
   std::string chosen = FormatSql("SELECT {}, {} AS chosen FROM {} JOIN {} ON {}", RawSql(PlaceOf(alias)),
                                  RawSql(ChooseRow(fields, actions, true, alias)), rows, source, condition);
   if (!std::ranges::all_of(actions, &dialect::MergeAction::matched)) {

@@ -80,7 +80,7 @@ Result<DataFiles> FilesWithMatchingRows(Work& work, const warehouse::Target& tar
   const auto* const erase = std::get_if<dialect::Delete>(&analyzed.statement.body);
   if (erase == nullptr || !erase->returning.empty())
     return Refuse(sqlstate::kSyntaxError, "the WHERE of OPTIMIZE takes one condition");
-  const SqlArgument alias = SqlName(erase->alias.empty() ? erase->table.name : erase->alias);
+  const Sql alias = SqlName(erase->alias.empty() ? erase->table.name : erase->alias);
   const std::string query = FormatSql("SELECT DISTINCT {}.tusk_file FROM {} AS {} WHERE {}", alias,
                                       RawSql(warehouse::RowSource(work, target)), alias, RawSql(erase->where));
   TUSK_ASSIGN(const auto result, ReadResultColumns(work, query));

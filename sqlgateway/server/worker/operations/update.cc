@@ -15,7 +15,7 @@ Result<Outcome> Run(Work& work, const dialect::Update& update) {
   if (warehouse::HasAttachedPartitions(target.snapshot->metadata)) return RunOnPartitions(work, target, update);
   const auto& fields = target.snapshot->metadata.fields;
   const std::string name = update.alias.empty() ? update.table.name : update.alias;
-  const SqlArgument alias = SqlName(name);
+  const Sql alias = SqlName(name);
   std::vector<std::string> values;
   for (const tables::Field& field : fields) values.push_back(FormatSql("{}.{}", alias, SqlName(field.name)));
   std::vector<std::string> columns;

@@ -12,10 +12,10 @@ namespace {
 template <class Argument>
 constexpr bool kFillsSqlHole = requires(Argument argument) { FormatSql("{}", argument); };
 
-static_assert(kFillsSqlHole<SqlArgument> && kFillsSqlHole<int> && kFillsSqlHole<uint64_t>);
+static_assert(kFillsSqlHole<Sql> && kFillsSqlHole<int> && kFillsSqlHole<uint64_t>);
 static_assert(!kFillsSqlHole<std::string> && !kFillsSqlHole<std::string_view> && !kFillsSqlHole<const char*>);
 static_assert(!kFillsSqlHole<char> && !kFillsSqlHole<bool> && !kFillsSqlHole<double>);
-static_assert(!std::is_constructible_v<SqlArgument, std::string>);
+static_assert(!std::is_constructible_v<Sql, std::string>);
 
 template <const char* kSql, size_t kArguments>
 constexpr bool kIsSqlTemplate = requires { typename std::integral_constant<char, SqlTemplate<kArguments>(kSql).sql[0]>; };
@@ -58,6 +58,17 @@ TEST(SqlQuoting, FollowsTheDialect) {
     EXPECT_EQ(QuoteSqlString("é.'\"` \\", dialect), literal);
     EXPECT_EQ(QuoteSqlString("", dialect), "''");
   }
+}
+
+TEST(Sql, FillsAHoleOfAnotherTemplateAndIsJoined) {
+  const Sql conditions[] = {Sql("{} = {}", SqlName("a b"), SqlString("it's {}")), Sql("n > {}", 1), Sql("true")};
+  EXPECT_EQ(Sql("SELECT 1 WHERE {}", JoinSql(conditions, " AND ")).sql(),
+            "SELECT 1 WHERE \"a b\" = 'it''s {}' AND n > 1 AND true");
+  const Sql numbers[] = {1, -2};
+  EXPECT_EQ(JoinSql(numbers, "-").sql(), "1- -2");
+  EXPECT_EQ(JoinSql({}, ", ").sql(), "");
+  static_assert(!std::is_constructible_v<Sql, std::string> && !std::is_convertible_v<const char*, Sql>);
+  static_assert(!std::is_constructible_v<Sql, const char(&)[3], std::string>);
 }
 
 TEST(SqlQuoting, SpellsOutControlCharactersWhereTheParserNeedsIt) {
