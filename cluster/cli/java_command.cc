@@ -17,6 +17,7 @@
 #include "common/process/exit_status.h"
 #include "common/process/spawn.h"
 #include "common/security/use_security.h"
+#include "common/storage/temporary_files.h"
 #include "common/text/ascii.h"
 #include "common/text/delimited.h"
 #include "dfs/client/file_system.h"
@@ -182,13 +183,9 @@ int RunJava(const Arguments& arguments, const config::Config& config) {
   app.footer("Example: tusk java org.apache.hadoop.fs.FsShell -ls /");
   if (arguments.empty() || arguments.front() == "--help" || arguments.front() == "-h")
     return cli::Parse(app, arguments).value_or(cli::kExitUsage);
-  std::error_code error;
-  const std::string temporary = JavaVariable("TMPDIR");
-  std::string scratch = std::filesystem::absolute(temporary.empty() ? "/tmp" : temporary, error) / "tusk-java-XXXXXX";
-  if (::mkdtemp(scratch.data()) == nullptr) return cli::Fail(app.get_name(), FromErrno(errno, "cannot make " + scratch));
-  const Result<process::ExitStatus> ended = RunJavaIn(scratch, arguments, config);
-  std::filesystem::remove_all(scratch, error);
-  if (error) std::fprintf(stderr, "tusk java: warning: cannot remove %s: %s\n", scratch.c_str(), error.message().c_str());
+  const auto scratch = storage::TemporaryDirectory::Make("tusk-java-");
+  if (!scratch.ok()) return cli::Fail(app.get_name(), scratch.status());
+  const Result<process::ExitStatus> ended = RunJavaIn(scratch->path(), arguments, config);
   return ended.ok() ? ended->shell_code() : cli::Fail(app.get_name(), ended.status());
 }
 

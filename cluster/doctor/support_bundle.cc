@@ -21,8 +21,8 @@
 #include "common/base/units.h"
 #include "common/cli/command_line.h"
 #include "common/process/exit_status.h"
+#include "common/storage/temporary_files.h"
 #include "dfs/protocol/user_path.h"
-#include "mapreduce/io/temporary_directory.h"
 
 namespace tusk::cluster {
 namespace {
@@ -38,14 +38,6 @@ constexpr const char* kKernelFiles[] = {"/proc/meminfo",     "/proc/loadavg",   
 namespace fs = std::filesystem;
 
 // A folder that goes with this object.
-struct Folder {
-  fs::path path;
-  ~Folder() {
-    std::error_code ignored;
-    if (!path.empty()) fs::remove_all(path, ignored);
-  }
-};
-
 Status WriteBundleFile(const fs::path& path, const std::string& text) {
   std::error_code error;
   fs::create_directories(path.parent_path(), error);
@@ -117,11 +109,8 @@ Status Pack(const fs::path& parent, const std::string& name, const std::string& 
 }
 
 Status WriteBundle(const config::Config& config, const std::string& output, const std::string& name) {
-  std::string pattern = mr::LocalTemporaryDirectory() / "tusk-support.XXXXXX";
-  if (::mkdtemp(pattern.data()) == nullptr)
-    return FromErrno(errno, "cannot make a folder in " + mr::LocalTemporaryDirectory().string());
-  const Folder parent{pattern};
-  const fs::path folder = parent.path / name;
+  TUSK_ASSIGN(const auto parent, storage::TemporaryDirectory::Make("tusk-support."));
+  const fs::path folder = fs::path(parent.path()) / name;
   const ClusterFacts facts = Gather(config, kBundleTimeout);
   const std::vector<Finding> findings = Diagnose(facts);
   TUSK_TRY(WriteBundleFile(folder / "doctor.txt", FindingsText(findings, "Nothing is wrong.")));
@@ -129,7 +118,7 @@ Status WriteBundle(const config::Config& config, const std::string& output, cons
   TUSK_TRY(WriteBundleFile(folder / "settings.txt", ConfigText(config)));
   TUSK_TRY(WriteBundleFile(folder / "machine.txt", MachineText()));
   TUSK_TRY(WriteDaemons(facts.daemons, folder));
-  return Pack(parent.path, name, output);
+  return Pack(parent.path(), name, output);
 }
 
 }  // namespace

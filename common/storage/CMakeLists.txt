@@ -7,6 +7,7 @@ tusk_library(common_storage
     memory_disk.cc
     memory_tree.cc
     sparse_bytes.cc
+    temporary_files.cc
   ALONE  # the simulation puts functions of its own in place of these, which the linker can do between objects only
     crc32c.cc
     posix_disk.cc

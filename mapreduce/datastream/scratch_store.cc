@@ -11,18 +11,11 @@ namespace tusk::stream {
 
 Result<std::shared_ptr<ScratchStore>> ScratchStore::Open(const std::string& parent,
                                                          const storage::KeyValueStore::Options& options) {
-  std::string directory = parent + "/stream-state-XXXXXX";
-  if (::mkdtemp(directory.data()) == nullptr)
-    return FromErrno(errno, "cannot make the folder " + directory + " for state that has no room in memory");
-  std::shared_ptr<ScratchStore> store(new ScratchStore(directory));
-  TUSK_ASSIGN(store->entries_, storage::KeyValueStore::Open(directory, options));
+  auto directory = storage::TemporaryDirectory::Make("stream-state-", parent);
+  TUSK_TRY(directory.status().WithContext("state has no room in memory"));
+  std::shared_ptr<ScratchStore> store(new ScratchStore(std::move(*directory)));
+  TUSK_ASSIGN(store->entries_, storage::KeyValueStore::Open(store->directory_.path(), options));
   return store;
-}
-
-ScratchStore::~ScratchStore() {
-  entries_.reset();
-  std::error_code ignored;
-  std::filesystem::remove_all(directory_, ignored);
 }
 
 }  // namespace tusk::stream

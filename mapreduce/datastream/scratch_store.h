@@ -9,6 +9,7 @@
 
 #include "common/base/result.h"
 #include "common/storage/key_value_store.h"
+#include "common/storage/temporary_files.h"
 
 namespace tusk::stream {
 
@@ -16,13 +17,12 @@ class ScratchStore {
  public:
   static Result<std::shared_ptr<ScratchStore>> Open(const std::string& parent, const storage::KeyValueStore::Options& options);
   ScratchStore(const ScratchStore&) = delete;
-  ~ScratchStore();
   storage::KeyValueStore& entries() const { return *entries_; }
 
  private:
-  explicit ScratchStore(std::string directory) : directory_(std::move(directory)) {}
+  explicit ScratchStore(storage::TemporaryDirectory directory) : directory_(std::move(directory)) {}
 
-  const std::string directory_;
+  const storage::TemporaryDirectory directory_;
   std::unique_ptr<storage::KeyValueStore> entries_;
 };
 

@@ -7,12 +7,12 @@
 
 #include "common/base/errno_code.h"
 #include "common/base/try.h"
+#include "common/storage/temporary_files.h"
 #include "dfs/client/uri.h"
 #include "mapreduce/client/upload.h"
 #include "mapreduce/hadoop_streaming/argument_list.h"
 #include "mapreduce/hadoop_streaming/filter_process.h"
 #include "mapreduce/hadoop_streaming/streaming_program.h"
-#include "mapreduce/io/temporary_directory.h"
 
 namespace tusk::mr {
 namespace {
@@ -20,31 +20,24 @@ namespace {
 // A local file for a while.
 class PackedDirectory {
  public:
-  PackedDirectory() = default;
-  PackedDirectory(const PackedDirectory&) = delete;
-  ~PackedDirectory() {
-    if (!path_.empty()) ::unlink(path_.c_str());
-  }
   const std::string& path() const { return path_; }
 
   // The same bytes for the same files, so that they are sent once.
   Status Pack(const std::string& directory) {
-    std::string name = LocalTemporaryDirectory() / "tusk-files-XXXXXX";
-    const int fd = ::mkstemp(name.data());
-    if (fd < 0) return FromErrno(errno, "cannot make " + name);
-    ::close(fd);
-    path_ = name;
+    TUSK_ASSIGN(parent_, storage::TemporaryDirectory::Make("tusk-files-"));
+    path_ = parent_.path() + "/packed";
     FilterProcess::Options tar;
     tar.what = "program that packs a directory";
     tar.words = {"tar",       "--sort=name", "--mtime=@0",
                  "--owner=0", "--group=0",   "--numeric-owner",
                  "-h",        "-C",          std::filesystem::absolute(directory),
-                 "-cf",       name,          "."};
+                 "-cf",       path_,         "."};
     tar.directory = "/";  // programs are looked for there first, and a file called tar may lie where the user is
     return RunToEnd(std::move(tar)).WithContext("cannot send " + directory);
   }
 
  private:
+  storage::TemporaryDirectory parent_;
   std::string path_;
 };
 

@@ -18,11 +18,11 @@
 #include "common/cli/command_line.h"
 #include "common/cli/interrupt.h"
 #include "common/compress/format.h"
+#include "common/storage/temporary_files.h"
 #include "mapreduce/client/hadoop_report.h"
 #include "mapreduce/client/job_report.h"
 #include "mapreduce/client/staging_layout.h"
 #include "mapreduce/host/crash_report.h"
-#include "mapreduce/io/temporary_directory.h"
 #include "mapreduce/protocol/launcher.h"
 #include "mapreduce/protocol/settings.h"
 #include "mapreduce/records/context.h"
@@ -355,7 +355,7 @@ class Session {
     options.fs = fs_;
     options.disk = &storage::Disk::Posix();
     options.job_id = "job_" + std::to_string(::getpid()) + "_" + std::to_string(stage);
-    options.directory = LocalTemporaryDirectory() / ("tusk-local-" + std::to_string(::getpid()));
+    options.directory = storage::TemporaryParent() + "/tusk-local-" + std::to_string(::getpid());
     options.staging = between;
     options.sort_bytes = config_.Get(kSortBytes);
     options.merge_bytes = config_.Get(kMergeBytes);

@@ -8,9 +8,9 @@
 
 #include "common/base/try.h"
 #include "common/storage/disk.h"
+#include "common/storage/temporary_files.h"
 #include "dfs/client/uri.h"
 #include "mapreduce/client/upload.h"
-#include "mapreduce/io/temporary_directory.h"
 #include "mapreduce/protocol/sent_file.h"
 #include "mapreduce/records/context.h"
 
@@ -61,12 +61,9 @@ Result<std::string> PathOfLocalSideFile(const std::string& path) {
   return std::filesystem::absolute(path).string();
 }
 
-// The file has no name, so nothing is left of it however the process ends. Its descriptor stays open until then.
+// Its descriptor stays open until the process ends.
 Result<std::string> MakeUnnamedFile() {
-  std::string name = LocalTemporaryDirectory() / "tusk-side-file-XXXXXX";
-  const int fd = ::mkostemp(name.data(), O_CLOEXEC);
-  if (fd < 0) return FromErrno(errno, "cannot make " + name);
-  ::unlink(name.c_str());
+  TUSK_ASSIGN(const int fd, storage::OpenUnnamedFile());
   return "/proc/" + std::to_string(::getpid()) + "/fd/" + std::to_string(fd);
 }
 

@@ -5,10 +5,10 @@
 #include <set>
 
 #include "common/base/try.h"
+#include "common/storage/temporary_files.h"
 #include "dfs/client/uri.h"
 #include "dfs/protocol/path.h"
 #include "mapreduce/io/sequence_encoder.h"
-#include "mapreduce/io/temporary_directory.h"
 #include "mapreduce/submit/local_files.h"
 #include "mapreduce/submit/local_runner.h"
 #include "mapreduce/submit/stage_sequence.h"
@@ -61,23 +61,6 @@ class ReformattedProgram final : public JobProgram {
  private:
   const JobProgram& program_;
   const OutputTraits format_;
-};
-
-class TestDirectory {
- public:
-  TestDirectory() : path_(LocalTemporaryDirectory() / "tusk-test-XXXXXX") {
-    if (::mkdtemp(path_.data()) == nullptr) status_ = FromErrno(errno, "cannot create the temporary directory " + path_);
-  }
-  TestDirectory(const TestDirectory&) = delete;
-  ~TestDirectory() {
-    if (status_.ok()) static_cast<void>(storage::Disk::Posix().RemoveAll(path_));
-  }
-  const Status& status() const { return status_; }
-  const std::string& path() const { return path_; }
-
- private:
-  std::string path_;
-  Status status_;
 };
 
 // An optional positional argument is written as "[GROUP]", and known as GROUP.
@@ -205,8 +188,7 @@ Result<TestOutput> TestInput::RunProgram(MainParts parts, const TestOptions& opt
   line.skip_bad_records = options.skip_bad_records;
   line.split_bytes = options.split_bytes;
 
-  const TestDirectory directory;
-  TUSK_TRY(directory.status());
+  TUSK_ASSIGN(const auto directory, storage::TemporaryDirectory::Make("tusk-test-"));
   LocalOptions local;
   local.fs = TemporaryFileSystem(directory.path() + "/files");
   local.disk = &storage::Disk::Posix();

@@ -3,10 +3,10 @@
 #include <cstdio>
 #include <thread>
 
-#include "cluster/backup/full/scratch_file.h"
 #include "common/base/field_codec.h"
 #include "common/base/random.h"
 #include "common/base/try.h"
+#include "common/storage/temporary_files.h"
 #include "coordination/client/native_client.h"
 #include "coordination/client/zookeeper_client.h"
 #include "coordination/command/backup.h"
@@ -63,8 +63,8 @@ class CutAttempt {
     // Changes that this session may not read would go unnoticed.
     if (const Status readable = znodes_->Get("/tablets/map").status(); readable.code() != Code::kNotFound)
       TUSK_TRY(readable.WithContext("tablets.directory must be that of the tablet servers"));
-    ScratchFile scratch;
-    TUSK_ASSIGN(const std::string path, scratch.MakePath());
+    TUSK_ASSIGN(const auto scratch, storage::TemporaryDirectory::Make("tusk-backup-"));
+    const std::string path = scratch.path() + "/coordinator.snapshot";
     TUSK_TRY(coordination::BackUpService(context_.config, path));
     TUSK_TRY(coordination::DescribeCoordinatorBackup(path));
     TUSK_ASSIGN(objects_[kCoordinatorObject], storage::ReadFile(storage::Disk::Posix(), path, UINT64_MAX));

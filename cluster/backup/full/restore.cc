@@ -4,13 +4,13 @@
 #include <utility>
 
 #include "cluster/backup/full/restore_files.h"
-#include "cluster/backup/full/scratch_file.h"
 #include "cluster/backup/restore_target.h"
 #include "common/base/clock.h"
 #include "common/base/field_codec.h"
 #include "common/base/try.h"
 #include "common/process/installation.h"
 #include "common/process/spawn.h"
+#include "common/storage/temporary_files.h"
 #include "common/text/qualified_name.h"
 #include "common/text/sql_template.h"
 #include "coordination/command/backup.h"
@@ -96,8 +96,8 @@ Status CheckServicesStopped(const config::Config& config) {
 }
 
 Status RestoreZnodes(const std::string& bytes, const std::string& directory) {
-  ScratchFile scratch;
-  TUSK_ASSIGN(const std::string path, scratch.MakePath());
+  TUSK_ASSIGN(const auto scratch, storage::TemporaryDirectory::Make("tusk-backup-"));
+  const std::string path = scratch.path() + "/coordinator.snapshot";
   TUSK_TRY(storage::WriteFileAtomically(storage::Disk::Posix(), path, bytes));
   return coordination::RestoreCoordinator(path, directory, Clock::System().WallMillis());
 }

@@ -6,7 +6,9 @@
 #include <cerrno>
 #include <cstdlib>
 
+#include "common/base/try.h"
 #include "common/base/units.h"
+#include "common/storage/temporary_files.h"
 #include "sqlgateway/tools/shell/postgres_types.h"
 #include "sqlgateway/values/protocol/value_bytes.h"
 
@@ -15,14 +17,6 @@ namespace {
 
 constexpr size_t kSpoolBufferBytes = 256 << 10;
 constexpr char kExportAdvice[] = "; export it with COPY (...) TO 'dfs:///path'";
-
-int OpenUnnamedFile() {
-  const char* const directory = std::getenv("TMPDIR");
-  std::string path = std::string(directory != nullptr && *directory != '\0' ? directory : "/tmp") + "/tusk-console-XXXXXX";
-  const int file = ::mkostemp(path.data(), O_CLOEXEC);
-  if (file >= 0) ::unlink(path.c_str());
-  return file;
-}
 
 }  // namespace
 
@@ -80,8 +74,9 @@ Status CsvSpool::Flush() {
   if (size_ - result_offset_ + pending_.size() > space_->max_result_bytes)
     return ResourceExhausted("The result is larger than " + FormatBytes(space_->max_result_bytes) + " (console.max_download)" +
                              kExportAdvice + ".");
-  if (file_ < 0) file_ = OpenUnnamedFile();
-  if (file_ < 0) return FromErrno(errno, "The console cannot create a temporary file for the result");
+  if (file_ < 0) {
+    TUSK_ASSIGN(file_, storage::OpenUnnamedFile());
+  }
   uint64_t offset = size_;
   size_ += pending_.size();
   if ((space_->used_bytes += pending_.size()) > space_->max_total_bytes)

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/storage/temporary_files.h"
 
 namespace tusk::databases::capture {
 namespace {
@@ -46,7 +47,7 @@ Status SendChange(ChangeSink& sink, ChangeKind kind, const SourceTable& table, R
 }  // namespace
 
 Status ChangeSpool::Add(ChangeKind kind, int64_t time_us, const SourceTable& table, Row old_row, Row row) {
-  if (file_ == nullptr) file_.reset(std::tmpfile());
+  if (file_ == nullptr) file_.reset(tusk::storage::OpenUnnamedStream());
   if (file_ == nullptr) return SpoolFailure();
   const auto shape = static_cast<uint32_t>(std::ranges::find(shapes_, table) - shapes_.begin());
   if (shape == shapes_.size()) shapes_.push_back(table);

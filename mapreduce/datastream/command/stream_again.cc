@@ -14,11 +14,11 @@
 #include "common/process/exit_status.h"
 #include "common/process/installation.h"
 #include "common/process/spawn.h"
+#include "common/storage/temporary_files.h"
 #include "mapreduce/client/run_binary.h"
 #include "mapreduce/client/staging_layout.h"
 #include "mapreduce/datastream/status/stream_folder.h"
 #include "mapreduce/datastream/status/submitted_program.h"
-#include "mapreduce/io/temporary_directory.h"
 
 namespace tusk::mr {
 namespace {
@@ -44,33 +44,26 @@ Result<stream::SubmittedProgram> ProgramOf(Streams& streams, const StreamFacts& 
 // A local copy of the program's file, which goes with its folder.
 class LocalProgram {
  public:
-  LocalProgram() : folder_(LocalTemporaryDirectory() / ("tusk-" + std::to_string(SecureRandom64()))) {}
-  LocalProgram(const LocalProgram&) = delete;
-  ~LocalProgram() {
-    std::error_code ignored;
-    std::filesystem::remove_all(folder_, ignored);
-  }
   Result<std::string> Fetch(dfs::FileSystem& files, const stream::SubmittedProgram& program) {
     const auto bytes = dfs::ReadWholeFile(files, program.binary, UINT64_MAX);
     TUSK_TRY(bytes.status().WithContext("the program of the stream cannot be fetched; submit it again"));
+    TUSK_ASSIGN(folder_, storage::TemporaryDirectory::Make("tusk-program-"));
+    const auto path = folder_.path() / std::filesystem::path(program.name).filename();
     std::error_code error;
-    std::filesystem::create_directory(folder_, error);
-    std::filesystem::permissions(folder_, std::filesystem::perms::owner_all, error);
-    const auto path = folder_ / std::filesystem::path(program.name).filename();
     std::ofstream(path, std::ios::binary) << *bytes;
     std::filesystem::permissions(path, std::filesystem::perms::owner_all, error);
     if (error || std::filesystem::file_size(path, error) != bytes->size())
       return IoError("the program of the stream cannot be written to " + path.string());
     // A restart must find this out before it stops the stream.
     if (::access(path.c_str(), X_OK) != 0) {
-      return FailedPrecondition("the program of the stream cannot run in " + folder_.parent_path().string() +
+      return FailedPrecondition("the program of the stream cannot run in " + storage::TemporaryParent() +
                                 ", which may be mounted with noexec; set TMPDIR to another directory");
     }
     return path.string();
   }
 
  private:
-  const std::filesystem::path folder_;
+  storage::TemporaryDirectory folder_;
 };
 
 // `words`: with the program at the front. The exit code.

@@ -6,7 +6,6 @@
 #include "common/base/try.h"
 #include "mapreduce/hadoop_streaming/send_files.h"
 #include "mapreduce/hadoop_streaming/task_setup.h"
-#include "mapreduce/io/temporary_directory.h"
 
 namespace tusk::stream {
 namespace {
@@ -30,10 +29,8 @@ Result<SentFiles> SendProgramFiles(dfs::FileSystem& fs, const std::string& stagi
 
 // Beside what several tasks of a machine would share.
 Status LinkedFiles::MakeFolder() {
-  std::string parent = mr::LocalTemporaryDirectory() / "tusk-stream-XXXXXX";
-  if (::mkdtemp(parent.data()) == nullptr) return FromErrno(errno, "cannot make " + parent);
-  parent_ = parent;
-  folder_ = parent + "/task";
+  TUSK_ASSIGN(parent_, storage::TemporaryDirectory::Make("tusk-stream-"));
+  folder_ = parent_.path() + "/task";
   std::error_code error;
   local::create_directory(folder_, error);
   return error ? FromErrno(error.value(), "cannot make " + folder_) : OkStatus();
@@ -59,11 +56,6 @@ Result<LinkedFiles> LinkedFiles::Make(const std::vector<std::string>& files) {
     if (error) return FromErrno(error.value(), "cannot link " + file + " into " + linked.folder_);
   }
   return linked;
-}
-
-LinkedFiles::~LinkedFiles() {
-  std::error_code ignored;
-  if (!parent_.empty()) local::remove_all(parent_, ignored);
 }
 
 }  // namespace tusk::stream

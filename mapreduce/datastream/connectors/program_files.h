@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "common/storage/temporary_files.h"
 #include "dfs/client/file_system.h"
 
 namespace tusk::stream {
@@ -22,15 +23,13 @@ class LinkedFiles {
  public:
   static Result<LinkedFiles> Make(const std::vector<std::string>& files);
   static Result<LinkedFiles> Bring(dfs::FileSystem& fs, const SentFiles& sent);
-  LinkedFiles(LinkedFiles&& other) noexcept
-      : parent_(std::exchange(other.parent_, {})), folder_(std::exchange(other.folder_, {})) {}
-  ~LinkedFiles();
   const std::string& folder() const { return folder_; }  // empty: there are no files
 
  private:
   LinkedFiles() = default;
   Status MakeFolder();
-  std::string parent_, folder_;
+  storage::TemporaryDirectory parent_;
+  std::string folder_;
 };
 
 }  // namespace tusk::stream

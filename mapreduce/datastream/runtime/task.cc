@@ -7,10 +7,10 @@
 #include <exception>
 
 #include "common/base/try.h"
+#include "common/storage/temporary_files.h"
 #include "dfs/client/uri.h"
 #include "mapreduce/datastream/checkpoint/load_state.h"
 #include "mapreduce/datastream/status/stream_arguments.h"
-#include "mapreduce/io/temporary_directory.h"
 
 namespace tusk::stream {
 namespace {
@@ -66,7 +66,7 @@ std::vector<Kind*> Task::All() const {
 Result<std::unique_ptr<Task>> Task::Build(const Define& define, Place place, const mr::Context& arguments,
                                           std::shared_ptr<dfs::FileSystem> files) {
   std::unique_ptr<Task> task(new Task(place));
-  std::string disk = mr::LocalTemporaryDirectory();
+  std::string disk = storage::TemporaryParent();
   if (!arguments.task().directory.empty()) disk = task->graph_.directory = arguments.task().directory;
   task->graph_.cold = std::make_unique<ColdState>(std::move(disk));
   TUSK_ASSIGN(const int64_t memory, arguments.GetInteger(kMemoryArgument, kDefaultManagedMemory));

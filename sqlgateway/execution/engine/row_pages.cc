@@ -1,6 +1,5 @@
 #include "sqlgateway/execution/engine/row_pages.h"
 
-#include <fcntl.h>
 #include <unistd.h>
 
 #include <atomic>
@@ -11,6 +10,8 @@
 #include <duckdb/common/serializer/binary_deserializer.hpp>
 #include <duckdb/common/serializer/binary_serializer.hpp>
 
+#include "common/storage/temporary_files.h"
+
 namespace tusk::sql::engine {
 namespace {
 
@@ -18,14 +19,14 @@ constexpr int kMaxPageFiles = 500;
 std::atomic<int> open_page_files = 0;
 
 [[noreturn]] void FailAtPageFile() {
-  throw duckdb::IOException(std::string("cannot use the file of an index in /tmp: ") + std::strerror(errno));
+  const int error = errno;
+  throw duckdb::IOException("cannot use the file of an index in " + storage::TemporaryParent() + ": " + std::strerror(error));
 }
 
 }  // namespace
 
-RowPages::RowPages() : file_(open_page_files < kMaxPageFiles ? std::tmpfile() : nullptr) {
+RowPages::RowPages() : file_(open_page_files < kMaxPageFiles ? storage::OpenUnnamedStream() : nullptr) {
   if (file_ == nullptr) FailAtPageFile();
-  ::fcntl(::fileno(file_), F_SETFD, FD_CLOEXEC);
   ++open_page_files;
 }
 

@@ -6,7 +6,7 @@ if(TUSK_HAS_SQL)
       dependencies.cc indexed_dependencies.cc numeric_scales.cc partitions.cc row_conditions.cc lock_conflicts.cc row_locks.cc table_locks.cc
       renamed_references.cc table_properties.cc user_objects.cc
       changed_rows.cc data_files.cc deletion_vectors.cc delta_properties.cc portable_checks.cc table_checks.cc
-      adopted_files.cc parquet_footers.cc parquet_values.cc upsert.cc change_feed.cc kafka_tables.cc read_versions.cc spill_folder.cc
+      adopted_files.cc parquet_footers.cc parquet_values.cc upsert.cc change_feed.cc kafka_tables.cc read_versions.cc
     DEPS tusk::common_base tusk::common_json tusk::dfs_client tusk::sqlgateway_analyzer tusk::sqlgateway_batch_plan tusk::sqlgateway_catalog tusk::sqlgateway_dialect tusk::sqlgateway_engine
          tusk::sqlgateway_files tusk::sqlgateway_protocol tusk::sqlgateway_rowlog tusk::sqlgateway_tables)
 endif()

@@ -1,28 +1,32 @@
 // The local directory to which a process spills large sorts and joins. Those of killed processes are removed by the next one.
 //
-// Invariant: a directory is locked while it is in use. A process id would prove nothing in another container with the same /tmp.
-//            The lock also keeps systemd-tmpfiles away.
-// Thread:    any.
+// Thread: any.
 #pragma once
 
+#include <glog/logging.h>
+
 #include <string>
+#include <utility>
+
+#include "common/storage/temporary_files.h"
 
 namespace tusk::sql::warehouse {
 
 class SpillFolder {
  public:
-  SpillFolder() : SpillFolder("/tmp") {}
-  explicit SpillFolder(const std::string& parent);
-  ~SpillFolder();
-  SpillFolder(const SpillFolder&) = delete;
-  SpillFolder& operator=(const SpillFolder&) = delete;
+  SpillFolder() {
+    constexpr char kPrefix[] = "tusk-sql-spill.";
+    storage::TemporaryDirectory::RemoveAbandoned(kPrefix, storage::TemporaryParent());
+    auto made = storage::TemporaryDirectory::Make(kPrefix);
+    LOG_IF(WARNING, !made.ok()) << "queries that do not fit in memory will fail: " << made.status().message();
+    if (made.ok()) directory_ = std::move(*made);
+  }
 
   // This is empty if the directory could not be created.
-  const std::string& path() const { return path_; }
+  const std::string& path() const { return directory_.path(); }
 
  private:
-  std::string path_;
-  int lock_ = -1;
+  storage::TemporaryDirectory directory_;
 };
 
 }  // namespace tusk::sql::warehouse

@@ -21,6 +21,7 @@
 #include "common/runtime/loop_thread.h"
 #include "common/runtime/task_group.h"
 #include "common/runtime/worker_pool.h"
+#include "common/storage/temporary_files.h"
 #include "common/text/ascii.h"
 #include "dfs/protocol/settings.h"
 #include "sqlgateway/server/gateway/background_process.h"
@@ -61,6 +62,7 @@ Workers::Options WorkerOptions(const config::Config& config, const std::string& 
   if (options.most == 0) options.most = std::max(kMinWorkers, processors);
   options.memory = config.Get(kWorkerMemory);
   options.environment = {"TUSK_SQL_MEMORY=" + std::to_string(options.memory), "TUSK_SQL_THREADS=" + std::to_string(processors)};
+  if (const std::string spill = config.Get(kSpillDir); !spill.empty()) options.environment.push_back("TMPDIR=" + spill);
   for (const auto& setting : config.Show()) {  // flags of this process are theirs, too
     if (setting.origin != "flag") continue;
     std::string name = "TUSK_" + setting.name;
@@ -431,6 +433,12 @@ net::Endpoint Gateway::http_endpoint() const { return impl_->http_endpoint; }
 
 Result<std::unique_ptr<Gateway>> Gateway::Start(const config::Config& config, const std::string& program,
                                                 const std::string& view_program) {
+  if (const std::string spill = config.Get(kSpillDir); !spill.empty()) {
+    if (!spill.starts_with('/')) return InvalidArgument("sql.spill_dir is " + spill + "; give an absolute path");
+    TUSK_TRY(storage::TemporaryDirectory::Make("tusk-sql-probe.", spill)
+                 .status()
+                 .WithContext("sql.spill_dir must be a directory that the gateway can write"));
+  }
   std::unique_ptr<Gateway> gateway(new Gateway(std::make_unique<Impl>(config, program)));
   if (!view_program.empty() && config.Get(kContinuousViews)) {
     TUSK_ASSIGN(dfs::ClientOptions client, dfs::ClientOptions::FromConfig(config));

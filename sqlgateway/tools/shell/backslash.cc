@@ -15,6 +15,7 @@
 #include "common/base/time_text.h"
 #include "common/base/try.h"
 #include "common/process/shell_command.h"
+#include "common/storage/temporary_files.h"
 #include "sqlgateway/tools/shell/describe.h"
 #include "sqlgateway/tools/shell/interrupt.h"
 
@@ -317,19 +318,16 @@ Result<std::string> EditText(const std::string& path, const std::string& before)
     if (editor == nullptr) editor = std::getenv(variable);
   }
   std::string file = path;
+  storage::TemporaryDirectory folder;
   if (file.empty()) {
-    std::string folder = ::getenv("TMPDIR") != nullptr ? ::getenv("TMPDIR") : "/tmp";
-    file = folder + "/tusk.XXXXXX.sql";
-    const int made = ::mkstemps(file.data(), 4);
-    if (made < 0) return FromErrno(errno, "cannot make a file in " + folder);
-    ::close(made);
+    TUSK_ASSIGN(folder, storage::TemporaryDirectory::Make("tusk-edit-"));
+    file = folder.path() + "/query.sql";
     TUSK_TRY(WriteWhole(file, before));
   }
   // The editor is a command line, but the file's name must reach it as it is, and not as an option.
   const std::string argument = process::QuoteForShell(file.starts_with('-') || file.starts_with('+') ? "./" + file : file);
   const bool edited = process::RunShellCommand(std::string(editor != nullptr ? editor : "vi") + " " + argument);
   auto text = ReadWhole(file);
-  if (path.empty()) ::unlink(file.c_str());
   if (!edited) return FailedPrecondition("the editor failed; the environment variable EDITOR names another one");
   return text;
 }

@@ -39,6 +39,9 @@ inline constexpr Setting<int64_t> kWorkers{"sql.workers", 0,
 inline constexpr Setting<Bytes> kWorkerMemory{"sql.worker_memory", 1ull << 30,
                                               "Memory of one worker process; larger sorts, joins and aggregations spill to disk.",
                                               128 << 20};
+inline constexpr Setting<std::string> kSpillDir{
+    "sql.spill_dir", "",
+    "Local directory for the spills and indexes of a gateway's workers, views and subscriptions; empty: TMPDIR, or /tmp."};
 inline constexpr Setting<Bytes> kInteractiveBytes{
     "sql.interactive_bytes", 16ull << 30,
     "A query over tables up to this size runs in one worker process, a larger one as a MapReduce job."};
@@ -54,8 +57,8 @@ inline constexpr Setting<std::string> kAllowedDatabases{
     "odbc:DATA_SOURCE. Empty: none, and this gateway runs no subscriptions."};
 
 inline constexpr const SettingInfo* kSqlSettings[] = {
-    &kGatewayAddress,   &kGatewayHttpAddress, &kWarehouse,        &kAuthentication,  &kUsersFile, &kTlsCertificate,
-    &kTlsKey,           &kMaxConnections,     &kHandshakeTimeout, &kUnreadTimeout,   &kWorkers,   &kWorkerMemory,
-    &kInteractiveBytes, &kAutovacuum,         &kContinuousViews,  &kAllowedDatabases};
+    &kGatewayAddress, &kGatewayHttpAddress, &kWarehouse,        &kAuthentication,  &kUsersFile,       &kTlsCertificate,
+    &kTlsKey,         &kMaxConnections,     &kHandshakeTimeout, &kUnreadTimeout,   &kWorkers,         &kWorkerMemory,
+    &kSpillDir,       &kInteractiveBytes,   &kAutovacuum,       &kContinuousViews, &kAllowedDatabases};
 
 }  // namespace tusk::sql

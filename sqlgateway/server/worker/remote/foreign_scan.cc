@@ -5,6 +5,7 @@
 #include <mutex>
 
 #include "common/base/try.h"
+#include "common/storage/temporary_files.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/execution/engine/copy_source.h"
 #include "sqlgateway/execution/warehouse/engine_calls.h"
@@ -73,7 +74,7 @@ class ForeignScans::Connection {
     // It is null if the query needs no more of its rows.
     const std::shared_ptr<Scan> scan = current_.lock();
     const auto failed = [] { return FromErrno(errno, "cannot write the rows of a foreign table to a temporary file"); };
-    if (scan) scan->rest.reset(std::tmpfile());
+    if (scan) scan->rest.reset(storage::OpenUnnamedStream());
     if (scan && !scan->rest) return failed();
     while (is_sending_) {
       TUSK_ASSIGN(const std::string data, ReceiveData());

@@ -86,27 +86,20 @@ Result<std::unique_ptr<PartWriter>> PartWriter::Open(dfs::FileSystem& files, Wri
   return writer;
 }
 
-PartWriter::~PartWriter() {
-  command_.reset();
-  std::error_code error;
-  if (!command_directory_.empty()) std::filesystem::remove_all(command_directory_, error);
-}
+PartWriter::~PartWriter() { command_.reset(); }
 
 Status PartWriter::StartCommand(dfs::FileSystem& files, std::function<bool()> is_stopped) {
   if (!spec_.runs_in_place) {
-    std::error_code error;
-    std::string pattern = std::filesystem::temp_directory_path(error) / "tusk-pig-XXXXXX";
-    if (::mkdtemp(pattern.data()) == nullptr) return FromErrno(errno, "cannot make the directory " + pattern + " for a command");
-    command_directory_ = pattern;
+    TUSK_ASSIGN(command_directory_, storage::TemporaryDirectory::Make("tusk-pig-"));
   }
   for (const auto& [path, name] : spec_.command_files)
-    TUSK_TRY(
-        DownloadCommandFile(files, path, command_directory_ + "/" + name).WithContext("cannot give " + name + " to the command"));
+    TUSK_TRY(DownloadCommandFile(files, path, command_directory_.path() + "/" + name)
+                 .WithContext("cannot give " + name + " to the command"));
   const char* const search_path = std::getenv("PATH");
   mr::FilterProcess::Options options;
   options.what = "STREAM command `" + spec_.command + "` in";
   options.words = {"/bin/bash", "-c", "exec " + spec_.command};
-  options.directory = command_directory_;
+  options.directory = command_directory_.path();
   options.environment = {"PATH=" + std::string(search_path != nullptr ? search_path : "/usr/local/bin:/usr/bin:/bin") + ":."};
   options.on_line = [this](std::string_view line) {
     buffer_.append(line) += '\n';

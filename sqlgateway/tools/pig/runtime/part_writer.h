@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "common/storage/temporary_files.h"
 #include "mapreduce/io/output_file.h"
 #include "sqlgateway/execution/jobs/database.h"
 #include "sqlgateway/tools/pig/runtime/child_program.h"
@@ -47,7 +48,8 @@ class PartWriter {
 
   const WriteSpec spec_;
   std::unique_ptr<mr::OutputFile> file_;
-  std::string buffer_, command_directory_;
+  std::string buffer_;
+  storage::TemporaryDirectory command_directory_;
   bool has_rows_ = false;
   std::unique_ptr<ChildProgram> command_;
 };
