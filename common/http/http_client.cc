@@ -39,14 +39,15 @@ Result<ClientConnection> ClientConnection::Open(const net::Endpoint& server, con
 }
 
 Result<ClientConnection> ClientConnection::OpenTls(const net::Endpoint& server, Trust trust, const ClientOptions& options) {
-  ClientConnection connection(net::Socket(), server.ToString(), options, Clock::System().Now());
+  ClientConnection connection(net::Socket(), server.port == kHttpsPort ? server.host : server.ToString(), options,
+                              Clock::System().Now());
   TUSK_ASSIGN(connection.tls_, TlsSocket::Connect(server, std::move(trust), options.connect_timeout, options.idle_timeout));
   return connection;
 }
 
 Result<ClientResponse> ClientConnection::Send(ClientRequest request, const BodyConsumer& consumer) {
-  TUSK_TRY(WriteRequest(request));
-  return ReadResponse(request, consumer);
+  const Status written = WriteRequest(request);
+  return written.ok() ? ReadResponse(request, consumer) : ReadRefusal(request, written);
 }
 
 Result<ClientResponse> ClientConnection::Upload(ClientRequest request, const BodyProducer& producer) {
@@ -69,11 +70,16 @@ Result<ClientResponse> ClientConnection::Upload(ClientRequest request, const Bod
   Status produced = producer([&](std::span<const std::byte> bytes) { return bytes.empty() ? OkStatus() : write_chunk(bytes); });
   if (produced.ok()) produced = write_chunk({});
   if (produced.ok()) return ReadResponse(request, {});
-  if (written.code() != Code::kUnavailable) return produced;
-  // A server that refuses the request may close the connection early, and its response says why.
+  return written.ok() ? produced : ReadRefusal(request, written);
+}
+
+// A server that refuses the request may close the connection early, and its response says why.
+Result<ClientResponse> ClientConnection::ReadRefusal(const ClientRequest& request, const Status& write_failure) {
+  if (write_failure.code() != Code::kUnavailable) return write_failure;
   auto refusal = ReadResponse(request, {});
-  if (refusal.ok() && refusal->status >= kFirstErrorStatus) return refusal;
-  return produced;
+  if (!refusal.ok() || refusal->status < kFirstErrorStatus) return write_failure;
+  refusal->keep_alive = false;
+  return refusal;
 }
 
 Status ClientConnection::WriteRequest(ClientRequest& request) {
@@ -92,6 +98,7 @@ Result<ClientResponse> ClientConnection::ReadResponse(const ClientRequest& reque
   while (!parser.done()) {
     TUSK_TRY(ArmTimeout(request));
     TUSK_ASSIGN(const size_t got, tls_ ? tls_->Read(buffer_) : socket_.ReadSome(std::as_writable_bytes(std::span(buffer_))));
+    if (tls_ && got == 0 && response.status == 0) return tls_->Ended("the wait for the response");
     const Status parsed = got == 0 ? parser.Finish() : parser.Add({buffer_.data(), got});
     if (!parsed.ok() && options_.only_status_matters && response.status >= kFirstFinalStatus)
       return ClientResponse{response.status, {}};

@@ -22,6 +22,8 @@
 
 namespace tusk::http {
 
+inline constexpr uint16_t kHttpsPort = 443;
+
 struct ClientOptions {
   std::chrono::milliseconds connect_timeout{20'000};
   // The longest time for which the server may send or take nothing.
@@ -69,6 +71,7 @@ class ClientConnection {
   ClientConnection(net::Socket socket, std::string host, const ClientOptions& options, TimePoint opened);
   Status WriteRequest(ClientRequest& request);
   Result<ClientResponse> ReadResponse(const ClientRequest& request, const BodyConsumer& consumer);
+  Result<ClientResponse> ReadRefusal(const ClientRequest& request, const Status& write_failure);
   Status ArmTimeout(const ClientRequest& request);
   void AwaitClose();
 

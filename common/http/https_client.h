@@ -1,5 +1,4 @@
-// A blocking HTTPS client for servers outside the cluster. It verifies the server's certificate and name, and keeps its
-// connection for the next request.
+// Keeps a ClientConnection with TLS to a server outside the cluster for the next request, and opens it again when necessary.
 //
 // Errors: kPermissionDenied: the certificate is not trusted; otherwise as http_client.h. A request that fails on a connection that
 //         was used before is sent once more on a new one, so it must be safe to repeat.
@@ -7,6 +6,7 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <string>
 
 #include "common/http/http_client.h"
@@ -27,15 +27,13 @@ class HttpsClient {
   Result<ClientResponse> Send(ClientRequest request);
 
  private:
-  HttpsClient(net::Endpoint server, std::shared_ptr<const net::TlsContext> context, const ClientOptions& options)
-      : server_(std::move(server)), context_(std::move(context)), options_(options) {}
-  Status Connect();
-  Result<ClientResponse> Exchange(std::string_view request, bool is_head_request);
+  HttpsClient(net::Endpoint server, Trust trust, const ClientOptions& options)
+      : server_(std::move(server)), trust_(std::move(trust)), options_(options) {}
 
   const net::Endpoint server_;
-  const std::shared_ptr<const net::TlsContext> context_;
+  const Trust trust_;
   const ClientOptions options_;
-  std::unique_ptr<TlsSocket> tls_;
+  std::optional<ClientConnection> connection_;
 };
 
 }  // namespace tusk::http
