@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "cluster/net/json_fields.h"
+#include "common/text/json_fields.h"
 
 namespace tusk::cluster {
 namespace {
@@ -29,9 +29,9 @@ std::string WhatStopsWithout(const std::string& role) {
 
 // Members are compared by number as well, because the group may know a machine by another name than this configuration does.
 bool IsLeftOutOfGroup(const Member& master, const ClusterFacts& facts) {
-  const auto& members = ListOf(facts.GroupOf(master.role), "members");
+  const auto& members = text::ListOf(facts.GroupOf(master.role), "members");
   const auto is_on_its_host = [&](const auto& member) {
-    return TextOf(ObjectOf(&member), "address").starts_with(master.host + ":");
+    return text::TextOf(text::ObjectOf(&member), "address").starts_with(master.host + ":");
   };
   return !members.empty() && members.size() < facts.CountOf(master.role) && std::ranges::none_of(members, is_on_its_host);
 }
@@ -64,11 +64,11 @@ void DiagnoseSilence(const DaemonFacts& daemon, const ClusterFacts& facts, std::
 
 const boost::json::object& ClusterFacts::StatusOf(const std::string& role) const {
   const auto found = statuses.find(role);
-  return ObjectOf(found == statuses.end() ? nullptr : &found->second);
+  return text::ObjectOf(found == statuses.end() ? nullptr : &found->second);
 }
 
 const boost::json::object& ClusterFacts::GroupOf(const std::string& name) const {
-  return ObjectOf(StatusOf(name).if_contains("group"));
+  return text::ObjectOf(StatusOf(name).if_contains("group"));
 }
 
 size_t ClusterFacts::CountOf(const std::string& role) const {
@@ -102,10 +102,10 @@ void DiagnoseDaemons(const ClusterFacts& facts, std::vector<Finding>* findings) 
     if ((no_namenode && role != "coordinator") || (no_jobtracker && (role == "tasktracker" || role == "jobtracker"))) continue;
     // These two causes have findings of their own.
     const boost::json::object& status = facts.StatusOf(daemon.member.name);
-    if (FlagOf(status, "metadata_disk_full") || FlagOf(status, "awaits_confirmation")) continue;
+    if (text::FlagOf(status, "metadata_disk_full") || text::FlagOf(status, "awaits_confirmation")) continue;
     // A standby that is not ready stops nothing.
     const bool spare = IsOfANode(daemon.member) || (facts.CountOf(role) > 1 && IsReplicatedMaster(daemon.member) &&
-                                                    TextOf(facts.GroupOf(daemon.member.name), "role") != "active");
+                                                    text::TextOf(facts.GroupOf(daemon.member.name), "role") != "active");
     const bool safe_mode = role == "namenode" && daemon.not_ready.find("safe mode") != std::string::npos;
     findings->push_back({.severity = spare ? Severity::kWarning : Severity::kCritical,
                          .kind = safe_mode ? "safe-mode" : "not-ready",

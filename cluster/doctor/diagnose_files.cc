@@ -1,8 +1,8 @@
 #include <algorithm>
 
 #include "cluster/doctor/diagnose.h"
-#include "cluster/net/json_fields.h"
 #include "common/base/units.h"
+#include "common/text/json_fields.h"
 
 namespace tusk::cluster {
 namespace {
@@ -12,14 +12,14 @@ using Severity = Finding::Severity;
 constexpr double kLittleSpace = 0.20, kNoSpaceLeft = 0.05;  // of the capacity
 
 uint64_t Blocks(const boost::json::object& status, const char* field) {
-  return static_cast<uint64_t>(std::max<int64_t>(0, WholeOf(status, field)));
+  return static_cast<uint64_t>(std::max<int64_t>(0, text::WholeOf(status, field)));
 }
 
 std::string DeadNodes(const boost::json::object& status) {
   std::string names;
-  for (const auto& entry : ListOf(status, "nodes")) {
-    const auto& node = ObjectOf(&entry);
-    if (!FlagOf(node, "live")) names += (names.empty() ? "" : ", ") + TextOf(node, "name");
+  for (const auto& entry : text::ListOf(status, "nodes")) {
+    const auto& node = text::ObjectOf(&entry);
+    if (!text::FlagOf(node, "live")) names += (names.empty() ? "" : ", ") + text::TextOf(node, "name");
   }
   return names;
 }
@@ -53,8 +53,8 @@ void DiagnoseBlocks(const boost::json::object& status, std::vector<Finding>* fin
 
 // What is neither used nor remaining is others': it counts as full.
 double FreeShare(const boost::json::object& of) {
-  const double capacity = NumberOf(of, "capacity_bytes");
-  return capacity > 0 ? NumberOf(of, "remaining_bytes") / capacity : 1;
+  const double capacity = text::NumberOf(of, "capacity_bytes");
+  return capacity > 0 ? text::NumberOf(of, "remaining_bytes") / capacity : 1;
 }
 
 std::string FreeText(const boost::json::object& of) {
@@ -70,21 +70,21 @@ void DiagnoseSpace(const boost::json::object& status, std::vector<Finding>* find
                          "tusk dfs -du -h /    (then delete, or add DataNodes)"});
     return;
   }
-  for (const auto& entry : ListOf(status, "nodes")) {
-    const auto& node = ObjectOf(&entry);
-    if (!FlagOf(node, "live") || FreeShare(node) >= kNoSpaceLeft) continue;
-    findings->push_back({Severity::kWarning, "node-full", TextOf(node, "name"), "is full, others are not: " + FreeText(node),
-                         "data lies unevenly", "tusk balancer start"});
+  for (const auto& entry : text::ListOf(status, "nodes")) {
+    const auto& node = text::ObjectOf(&entry);
+    if (!text::FlagOf(node, "live") || FreeShare(node) >= kNoSpaceLeft) continue;
+    findings->push_back({Severity::kWarning, "node-full", text::TextOf(node, "name"),
+                         "is full, others are not: " + FreeText(node), "data lies unevenly", "tusk balancer start"});
   }
 }
 
 // Reports the guards against a wrong directory, which wait for a decision of the operator.
 void DiagnoseDirectories(const boost::json::object& status, std::vector<Finding>* findings) {
-  const bool older = FlagOf(status, "awaits_confirmation");
+  const bool older = text::FlagOf(status, "awaits_confirmation");
   if (older) {
     findings->push_back({Severity::kCritical, "older-directory", "namenode",
                          "runs on a directory that is older than the cluster, and stays in safe mode until an operator decides",
-                         TextOf(status, "safe_mode_reason"), "tusk dfsadmin -safemode get"});
+                         text::TextOf(status, "safe_mode_reason"), "tusk dfsadmin -safemode get"});
   }
   if (const uint64_t unknown = Blocks(status, "unknown_replicas"); unknown > 0 && !older) {
     findings->push_back({Severity::kAdvice, "replicas-unknown", Count(unknown, "replica"),
@@ -92,28 +92,28 @@ void DiagnoseDirectories(const boost::json::object& status, std::vector<Finding>
                          "the NameNode was started on an older directory or restored from a backup",
                          "tusk config dfs.unknown_block_grace"});
   }
-  for (const auto& entry : ListOf(status, "refused_datanodes")) {
-    const auto& node = ObjectOf(&entry);
+  for (const auto& entry : text::ListOf(status, "refused_datanodes")) {
+    const auto& node = text::ObjectOf(&entry);
     findings->push_back({Severity::kWarning, "datanode-refused",
-                         "the DataNode " + TextOf(node, "name") + " at " + TextOf(node, "host"), "is refused by the NameNode",
-                         TextOf(node, "reason"), "tusk logs namenode --level warning"});
+                         "the DataNode " + text::TextOf(node, "name") + " at " + text::TextOf(node, "host"),
+                         "is refused by the NameNode", text::TextOf(node, "reason"), "tusk logs namenode --level warning"});
   }
 }
 
 void DiagnoseNode(const boost::json::object& node, const ClusterFacts& facts, std::vector<Finding>* findings) {
-  const std::string name = TextOf(node, "name");
+  const std::string name = text::TextOf(node, "name");
   const auto daemon =
       std::ranges::find(facts.daemons, name + "/datanode", [](const DaemonFacts& one) { return one.member.name; });
   const bool answers_us = daemon != facts.daemons.end() && daemon->answers();
-  if (!FlagOf(node, "live") && answers_us) {
+  if (!text::FlagOf(node, "live") && answers_us) {
     findings->push_back(
         {Severity::kWarning, "node-unheard", name + "/datanode", "answers here, but the NameNode does not hear it",
          daemon->not_ready.empty() ? "the way from it to the NameNode is broken" : daemon->not_ready, "tusk net check"});
   }
-  for (const auto& entry : ListOf(node, "failed_folders")) {
-    const auto& folder = ObjectOf(&entry);
-    findings->push_back({Severity::kWarning, "folder-failed", name, "has lost the data folder " + TextOf(folder, "path"),
-                         TextOf(folder, "reason"), "tusk dfsadmin -report    (then replace the disk)"});
+  for (const auto& entry : text::ListOf(node, "failed_folders")) {
+    const auto& folder = text::ObjectOf(&entry);
+    findings->push_back({Severity::kWarning, "folder-failed", name, "has lost the data folder " + text::TextOf(folder, "path"),
+                         text::TextOf(folder, "reason"), "tusk dfsadmin -report    (then replace the disk)"});
   }
   if (const uint64_t lost = Blocks(node, "lost_replicas"); lost > 0) {
     findings->push_back({Severity::kWarning, "replicas-lost", name,
@@ -123,10 +123,10 @@ void DiagnoseNode(const boost::json::object& node, const ClusterFacts& facts, st
                          "tusk fsck /    (then check its disks)"});
   }
   if (!answers_us) return;
-  if (FlagOf(node, "slow")) {
+  if (text::FlagOf(node, "slow")) {
     findings->push_back({Severity::kWarning, "node-slow", name, "is slow: its peers wait for it much longer than for others",
                          "its disk, processor or network", "tusk net matrix"});
-  } else if (FlagOf(node, "live") && FlagOf(node, "silent")) {
+  } else if (text::FlagOf(node, "live") && text::FlagOf(node, "silent")) {
     findings->push_back({Severity::kWarning, "node-silent", name, "sends its heartbeats late",
                          "it is overloaded, or packets are lost", "tusk net check"});
   }
@@ -137,19 +137,19 @@ void DiagnoseNode(const boost::json::object& node, const ClusterFacts& facts, st
 void DiagnoseFiles(const ClusterFacts& facts, std::vector<Finding>* findings) {
   const auto found = facts.statuses.find("namenode");
   if (found == facts.statuses.end()) return;
-  const auto& status = ObjectOf(&found->second);
+  const auto& status = text::ObjectOf(&found->second);
   DiagnoseDirectories(status, findings);
-  const auto& nodes = ListOf(status, "nodes");
-  if (std::ranges::none_of(nodes, [](const auto& node) { return FlagOf(ObjectOf(&node), "live"); })) {
+  const auto& nodes = text::ListOf(status, "nodes");
+  if (std::ranges::none_of(nodes, [](const auto& node) { return text::FlagOf(text::ObjectOf(&node), "live"); })) {
     findings->push_back({Severity::kCritical, "no-datanode", "the DFS", "has no live DataNode: nothing can be stored",
                          nodes.empty() ? "none has registered yet" : "all have gone",
                          facts.local ? "tusk cluster restart down" : "tusk net check"});
     return;
   }
   // In safe mode DataNodes are still expected back.
-  if (!FlagOf(status, "safe_mode")) DiagnoseBlocks(status, findings);
+  if (!text::FlagOf(status, "safe_mode")) DiagnoseBlocks(status, findings);
   DiagnoseSpace(status, findings);
-  for (const auto& node : nodes) DiagnoseNode(ObjectOf(&node), facts, findings);
+  for (const auto& node : nodes) DiagnoseNode(text::ObjectOf(&node), facts, findings);
 }
 
 }  // namespace tusk::cluster

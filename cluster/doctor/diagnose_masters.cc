@@ -3,8 +3,8 @@
 #include <set>
 
 #include "cluster/doctor/diagnose.h"
-#include "cluster/net/json_fields.h"
 #include "common/base/time_text.h"
+#include "common/text/json_fields.h"
 
 namespace tusk::cluster {
 namespace {
@@ -48,15 +48,17 @@ void DiagnoseMissingLeader(const ClusterFacts& facts, const MasterGroupKind& kin
 }
 
 void DiagnoseMembership(const ClusterFacts& facts, const MasterGroupKind& kind, std::vector<Finding>* findings) {
-  const auto& members = ListOf(facts.GroupOf(kind.role), "members");
+  const auto& members = text::ListOf(facts.GroupOf(kind.role), "members");
   if (members.size() > facts.CountOf(kind.role)) {
     std::string addresses;
-    for (const auto& member : members) addresses += (addresses.empty() ? "" : ",") + TextOf(ObjectOf(&member), "address");
+    for (const auto& member : members)
+      addresses += (addresses.empty() ? "" : ",") + text::TextOf(text::ObjectOf(&member), "address");
     findings->push_back({Finding::Severity::kWarning, "masters-not-listed", kind.setting, "lacks some of the " + kind.noun + "s",
                          "programs that start while the listed ones are down cannot find the others",
                          "set it to " + addresses + " on all machines"});
   }
-  const auto voters = std::ranges::count_if(members, [](const auto& member) { return FlagOf(ObjectOf(&member), "votes"); });
+  const auto voters =
+      std::ranges::count_if(members, [](const auto& member) { return text::FlagOf(text::ObjectOf(&member), "votes"); });
   if (voters > 0 && voters % 2 == 0) {
     findings->push_back(
         {Finding::Severity::kAdvice, "masters-even", "the " + kind.noun + "s",
@@ -68,7 +70,7 @@ void DiagnoseMembership(const ClusterFacts& facts, const MasterGroupKind& kind, 
 // A running DataNode learns of new NameNodes, and a coordinator needs none.
 void DiagnoseOutdatedLists(const ClusterFacts& facts, std::vector<Finding>* findings) {
   const auto namenodes =
-      static_cast<int64_t>(std::min(ListOf(facts.GroupOf("namenode"), "members").size(), facts.CountOf("namenode")));
+      static_cast<int64_t>(std::min(text::ListOf(facts.GroupOf("namenode"), "members").size(), facts.CountOf("namenode")));
   for (const DaemonFacts& daemon : facts.daemons) {
     if (!daemon.host || daemon.member.role == "datanode" || daemon.member.role == "coordinator") continue;
     const int64_t listed = daemon.host->listed_namenodes;
@@ -91,8 +93,8 @@ void DiagnoseMasters(const ClusterFacts& facts, std::vector<Finding>* findings) 
     for (const DaemonFacts& daemon : facts.daemons) {
       if (daemon.member.role != kind.role) continue;
       // A full disk makes a master unfit to lead, and has a finding of its own.
-      if (FlagOf(facts.StatusOf(daemon.member.name), "metadata_disk_full")) continue;
-      for (const auto& problem : ListOf(facts.GroupOf(daemon.member.name), "problems")) {
+      if (text::FlagOf(facts.StatusOf(daemon.member.name), "metadata_disk_full")) continue;
+      for (const auto& problem : text::ListOf(facts.GroupOf(daemon.member.name), "problems")) {
         if (!problem.is_string() || !told.emplace(problem.get_string()).second) continue;
         findings->push_back({Finding::Severity::kWarning, "master-group", daemon.member.name, "reports a problem of its group",
                              std::string(problem.get_string()), kind.command + " status"});
@@ -105,10 +107,10 @@ std::string DescribeLeaders(const ClusterFacts& facts) {
   std::string text;
   for (const MasterGroupKind& kind : MasterGroupKinds()) {
     const boost::json::object& group = facts.GroupOf(kind.role);
-    if (ListOf(group, "members").size() < 2 || TextOf(group, "role") != "active") continue;
-    text += "The active " + kind.noun + " is " + TextOf(group, "address") + ", since " +
-            TimeText(WholeOf(group, "change_time_ms"), "%Y-%m-%d %H:%M:%S UTC", true) + ": " + TextOf(group, "change_reason") +
-            "\n";
+    if (text::ListOf(group, "members").size() < 2 || text::TextOf(group, "role") != "active") continue;
+    text += "The active " + kind.noun + " is " + text::TextOf(group, "address") + ", since " +
+            TimeText(text::WholeOf(group, "change_time_ms"), "%Y-%m-%d %H:%M:%S UTC", true) + ": " +
+            text::TextOf(group, "change_reason") + "\n";
   }
   return text;
 }

@@ -2,8 +2,8 @@
 #include <algorithm>
 
 #include "cluster/doctor/diagnose.h"
-#include "cluster/net/json_fields.h"
 #include "common/base/time_text.h"
+#include "common/text/json_fields.h"
 
 namespace tusk::cluster {
 namespace {
@@ -31,7 +31,7 @@ void DiagnoseCertificates(const ClusterFacts& facts, std::vector<Finding>* findi
 
 void DiagnoseKeytabs(const ClusterFacts& facts, std::vector<Finding>* findings) {
   for (const DaemonFacts& daemon : facts.daemons) {
-    const std::string problem = TextOf(facts.StatusOf(daemon.member.name), "kerberos_problem");
+    const std::string problem = text::TextOf(facts.StatusOf(daemon.member.name), "kerberos_problem");
     if (problem.empty()) continue;
     findings->push_back({Finding::Severity::kWarning, "keytab", daemon.member.name, "cannot accept all Kerberos tickets", problem,
                          "klist -k KEYTAB    (on its machine; then add the principal)"});
@@ -41,14 +41,15 @@ void DiagnoseKeytabs(const ClusterFacts& facts, std::vector<Finding>* findings) 
 void DiagnoseMetadataDisks(const ClusterFacts& facts, std::vector<Finding>* findings) {
   for (const auto& [role, status] : facts.statuses) {
     const bool repeats_active_master = facts.CountOf(role) > 1 && !facts.GroupOf(role).empty();
-    if (repeats_active_master || !FlagOf(ObjectOf(&status), "metadata_disk_full")) continue;
+    if (repeats_active_master || !text::FlagOf(text::ObjectOf(&status), "metadata_disk_full")) continue;
     findings->push_back({Finding::Severity::kCritical, "metadata-disk-full", role, "has a full metadata disk",
-                         TextOf(ObjectOf(&status), "metadata_disk_reason"), "df -h    (on its machine; then free space there)"});
+                         text::TextOf(text::ObjectOf(&status), "metadata_disk_reason"),
+                         "df -h    (on its machine; then free space there)"});
   }
 }
 
 void DiagnoseSqlWorkers(const ClusterFacts& facts, std::vector<Finding>* findings) {
-  const int64_t last_ms = WholeOf(facts.StatusOf("sqlgateway"), "last_worker_invalidated_ms");
+  const int64_t last_ms = text::WholeOf(facts.StatusOf("sqlgateway"), "last_worker_invalidated_ms");
   if (last_ms <= 0 || last_ms < facts.now_ms - kRecentInvalidationMs) return;
   findings->push_back({Finding::Severity::kWarning, "sql-worker-invalidated", "a SQL worker",
                        "became unusable within the last hour, and was replaced",
@@ -58,9 +59,10 @@ void DiagnoseSqlWorkers(const ClusterFacts& facts, std::vector<Finding>* finding
 void DiagnoseViews(const ClusterFacts& facts, std::vector<Finding>* findings) {
   // Without the NameNode, the gateway's knowledge is old.
   if (!facts.statuses.contains("namenode")) return;
-  for (const auto& view : ListOf(facts.StatusOf("sqlgateway"), "failing_views")) {
-    findings->push_back({Finding::Severity::kWarning, "view-fails", "the continuous view " + TextOf(ObjectOf(&view), "name"),
-                         "serves old rows", TextOf(ObjectOf(&view), "error"), "tusk sql -c 'SELECT * FROM pg_continuous_views'"});
+  for (const auto& view : text::ListOf(facts.StatusOf("sqlgateway"), "failing_views")) {
+    findings->push_back({Finding::Severity::kWarning, "view-fails",
+                         "the continuous view " + text::TextOf(text::ObjectOf(&view), "name"), "serves old rows",
+                         text::TextOf(text::ObjectOf(&view), "error"), "tusk sql -c 'SELECT * FROM pg_continuous_views'"});
   }
 }
 

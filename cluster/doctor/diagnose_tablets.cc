@@ -1,6 +1,6 @@
 // What the tablet servers say of the sorted tables.
 #include "cluster/doctor/diagnose.h"
-#include "cluster/net/json_fields.h"
+#include "common/text/json_fields.h"
 
 namespace tusk::cluster {
 namespace {
@@ -8,21 +8,21 @@ namespace {
 std::string ShowWarningsOf(const std::string& server) { return "tusk logs " + server + " --level warning"; }
 
 void DiagnoseOwnTablets(const std::string& server, const boost::json::object& status, std::vector<Finding>* findings) {
-  if (const auto& failing = ListOf(status, "failing_tablets"); !failing.empty()) {
+  if (const auto& failing = text::ListOf(status, "failing_tablets"); !failing.empty()) {
     findings->push_back({Finding::Severity::kCritical, "tablets-not-open", server,
                          "cannot open " + Count(failing.size(), "tablet") + ", whose rows cannot be read or written",
-                         TextOf(ObjectOf(&failing.front()), "problem"), "tusk fsck /"});
+                         text::TextOf(text::ObjectOf(&failing.front()), "problem"), "tusk fsck /"});
   }
-  if (const std::string problem = TextOf(status, "maintenance_problem"); !problem.empty()) {
+  if (const std::string problem = text::TextOf(status, "maintenance_problem"); !problem.empty()) {
     findings->push_back({Finding::Severity::kWarning, "tablet-maintenance-fails", server,
                          "cannot flush, split or move a tablet, or shorten its log", problem, ShowWarningsOf(server)});
   }
-  for (const auto& entry : ListOf(status, "hot_tablets")) {
-    const auto& tablet = ObjectOf(&entry);
-    const std::string row = TextOf(tablet, "hot_row");
-    findings->push_back({Finding::Severity::kAdvice, "tablet-hot", "the sorted table " + TextOf(tablet, "table"),
-                         "has a tablet from row " + TextOf(tablet, "start") + " on " + server + " that gets " +
-                             std::to_string(WholeOf(tablet, "requests_per_second")) + " requests a second",
+  for (const auto& entry : text::ListOf(status, "hot_tablets")) {
+    const auto& tablet = text::ObjectOf(&entry);
+    const std::string row = text::TextOf(tablet, "hot_row");
+    findings->push_back({Finding::Severity::kAdvice, "tablet-hot", "the sorted table " + text::TextOf(tablet, "table"),
+                         "has a tablet from row " + text::TextOf(tablet, "start") + " on " + server + " that gets " +
+                             std::to_string(text::WholeOf(tablet, "requests_per_second")) + " requests a second",
                          row.empty() ? "that is more than tablets.split_rate, and a split would not spread them"
                                      : "most of them are for the row " + row + ", and a row cannot be split",
                          row.empty() ? "add a tablet server, or choose keys that spread the load"
@@ -31,12 +31,12 @@ void DiagnoseOwnTablets(const std::string& server, const boost::json::object& st
 }
 
 void DiagnoseUnassignedTablets(const std::string& server, const boost::json::object& status, std::vector<Finding>* findings) {
-  const int64_t count = WholeOf(status, "unassigned_tablets");
+  const int64_t count = text::WholeOf(status, "unassigned_tablets");
   if (count <= 0) return;
   std::string names;
-  for (const auto& entry : ListOf(status, "tables")) {
-    const auto& table = ObjectOf(&entry);
-    if (WholeOf(table, "unassigned") > 0) names += (names.empty() ? ", in " : ", ") + TextOf(table, "table");
+  for (const auto& entry : text::ListOf(status, "tables")) {
+    const auto& table = text::ObjectOf(&entry);
+    if (text::WholeOf(table, "unassigned") > 0) names += (names.empty() ? ", in " : ", ") + text::TextOf(table, "table");
   }
   findings->push_back({Finding::Severity::kCritical, "tablets-unassigned", "the sorted tables",
                        "have " + Count(static_cast<uint64_t>(count), "tablet") + " without a server" + names,

@@ -13,7 +13,6 @@
 #include "cluster/launcher/process.h"
 #include "cluster/launcher/readiness.h"
 #include "cluster/net/host_facts.h"
-#include "cluster/net/json_fields.h"
 #include "common/base/clock.h"
 #include "common/base/random.h"
 #include "common/base/try.h"
@@ -21,6 +20,7 @@
 #include "common/net/socket.h"
 #include "common/process/exit_status.h"
 #include "common/process/installation.h"
+#include "common/text/json_fields.h"
 #include "coordination/client/client.h"
 #include "coordination/protocol/settings.h"
 #include "dfs/shell/shell_options.h"
@@ -52,7 +52,7 @@ struct Visit {
 
   Result<boost::json::object> StatusPage() const {
     TUSK_ASSIGN(const std::string text, Page("/status.json"));
-    const boost::json::value status = ParseJson(text);
+    const boost::json::value status = text::ParseJson(text);
     if (!status.is_object()) return Corruption("the /status.json of " + master.name + " is not a JSON object; check its address");
     return status.get_object();
   }
@@ -101,11 +101,11 @@ Status ProbeJobs(const Visit& visit) {
   TUSK_TRY(visit.Time("ping_ms", [&] { return visit.Page("/readyz").status(); }));
   TUSK_ASSIGN(const boost::json::object status, visit.StatusPage());
   int64_t trackers = 0, slots = 0;
-  for (const auto& entry : ListOf(status, "trackers")) {
-    const auto& tracker = ObjectOf(&entry);
-    if (TextOf(tracker, "state") == "dead") continue;
+  for (const auto& entry : text::ListOf(status, "trackers")) {
+    const auto& tracker = text::ObjectOf(&entry);
+    if (text::TextOf(tracker, "state") == "dead") continue;
     ++trackers;
-    slots += WholeOf(tracker, "map_slots") + WholeOf(tracker, "reduce_slots");
+    slots += text::WholeOf(tracker, "map_slots") + text::WholeOf(tracker, "reduce_slots");
   }
   visit.Note("trackers", trackers);
   visit.Note("slots", slots);
@@ -186,15 +186,15 @@ Status ProbeGrpcServer(const Visit& visit) {
 Status ProbeIngest(const Visit& visit) {
   TUSK_TRY(ProbeGrpcServer(visit));
   TUSK_ASSIGN(const boost::json::object status, visit.StatusPage());
-  for (const char* figure : {"connections", "rows", "backlog_bytes"}) visit.Note(figure, WholeOf(status, figure));
+  for (const char* figure : {"connections", "rows", "backlog_bytes"}) visit.Note(figure, text::WholeOf(status, figure));
   return OkStatus();
 }
 
 Status ProbeTablets(const Visit& visit) {
   TUSK_TRY(ProbeGrpcServer(visit));
   TUSK_ASSIGN(const boost::json::object status, visit.StatusPage());
-  visit.Note("servers", WholeOf(status, "servers"));
-  if (WholeOf(status, "unassigned_tablets") == 0 && ListOf(status, "failing_tablets").empty()) return OkStatus();
+  visit.Note("servers", text::WholeOf(status, "servers"));
+  if (text::WholeOf(status, "unassigned_tablets") == 0 && text::ListOf(status, "failing_tablets").empty()) return OkStatus();
   return Unavailable("some tablets are not served; run tusk doctor");
 }
 

@@ -4,7 +4,7 @@
 #include <cstdlib>
 #include <ctime>
 
-#include "cluster/net/json_fields.h"
+#include "common/text/json_fields.h"
 
 namespace tusk::cluster {
 namespace {
@@ -12,19 +12,19 @@ namespace {
 constexpr size_t kTimeLength = std::string_view("2026-03-01T12:00:00.123456Z").size();
 
 std::optional<LogLine> ParseJsonLine(std::string_view text) {
-  const auto document = ParseJson(text);
-  const auto& json = ObjectOf(&document);
-  const auto micros = ParseUtcMicros(TextOf(json, "ts"));
-  const std::string level = TextOf(json, "level");
+  const auto document = text::ParseJson(text);
+  const auto& json = text::ObjectOf(&document);
+  const auto micros = ParseUtcMicros(text::TextOf(json, "ts"));
+  const std::string level = text::TextOf(json, "level");
   if (!micros || level.empty() || kLogLevels.find(level[0]) == std::string_view::npos) return std::nullopt;
-  LogLine line{*micros, level[0], TextOf(json, "component"), TextOf(json, "node"), {}, TextOf(json, "message")};
+  LogLine line{*micros, level[0], text::TextOf(json, "component"), text::TextOf(json, "node"), {}, text::TextOf(json, "message")};
   line.json = true;
-  line.source = TextOf(json, "file") + ":" + std::to_string(WholeOf(json, "line"));
+  line.source = text::TextOf(json, "file") + ":" + std::to_string(text::WholeOf(json, "line"));
   for (const auto& field : json) {
     const std::string_view name = field.key();
     static constexpr std::string_view kOwn[] = {"ts", "level", "component", "node", "file", "line", "message"};
     if (std::ranges::find(kOwn, name) != std::end(kOwn) || !field.value().is_string()) continue;
-    line.message += " " + std::string(name) + "=" + TextOf(json, name);
+    line.message += " " + std::string(name) + "=" + text::TextOf(json, name);
   }
   return line;
 }

@@ -4,11 +4,11 @@
 #include <filesystem>
 #include <fstream>
 
-#include "cluster/net/json_fields.h"
 #include "common/base/json_writer.h"
 #include "common/observe/daily_log.h"
 #include "common/observe/logging.h"
 #include "common/observe/settings.h"
+#include "common/text/json_fields.h"
 #include "dfs/protocol/settings.h"
 
 namespace tusk::cluster {
@@ -98,14 +98,14 @@ std::string ToJson(const std::vector<LogLine>& lines) {
 }
 
 std::vector<LogLine> ParseLogLines(std::string_view text) {
-  const auto document = ParseJson(text);
+  const auto document = text::ParseJson(text);
   std::vector<LogLine> lines;
-  for (const auto& entry : ListOf(ObjectOf(&document), "records")) {
-    const auto& json = ObjectOf(&entry);
-    const std::string level = TextOf(json, "level");
-    lines.push_back({WholeOf(json, "micros"), level.empty() ? 'I' : level[0], TextOf(json, "component"), TextOf(json, "node"),
-                     TextOf(json, "source"), TextOf(json, "message"), FlagOf(json, "json"),
-                     static_cast<uint32_t>(WholeOf(json, "more_lines"))});
+  for (const auto& entry : text::ListOf(text::ObjectOf(&document), "records")) {
+    const auto& json = text::ObjectOf(&entry);
+    const std::string level = text::TextOf(json, "level");
+    lines.push_back({text::WholeOf(json, "micros"), level.empty() ? 'I' : level[0], text::TextOf(json, "component"),
+                     text::TextOf(json, "node"), text::TextOf(json, "source"), text::TextOf(json, "message"),
+                     text::FlagOf(json, "json"), static_cast<uint32_t>(text::WholeOf(json, "more_lines"))});
   }
   return lines;
 }

@@ -3,8 +3,8 @@
 #include <atomic>
 #include <thread>
 
-#include "cluster/net/json_fields.h"
 #include "common/base/clock.h"
+#include "common/text/json_fields.h"
 
 namespace tusk::cluster {
 namespace {
@@ -18,7 +18,7 @@ void AddWithStatuses(std::vector<Member> candidates, std::chrono::milliseconds t
   for (const Member& candidate : candidates) questions.push_back({candidate.PagesEndpoint(), "/status.json"});
   const std::vector<Reply> replies = AskAll(questions, timeout);
   for (size_t i = 0; i < replies.size(); ++i) {
-    boost::json::value status = replies[i].good() ? ParseJson(replies[i].answer.body) : boost::json::value();
+    boost::json::value status = replies[i].good() ? text::ParseJson(replies[i].answer.body) : boost::json::value();
     if (status.is_object()) (*statuses)[candidates[i].name] = std::move(status);
     // A daemon that hangs or refuses the credentials exists, even if the configuration does not mention it.
     const Code code = replies[i].status.code();

@@ -15,11 +15,11 @@
 #include <fstream>
 #include <sstream>
 
-#include "cluster/net/json_fields.h"
 #include "common/base/clock.h"
 #include "common/base/json_writer.h"
 #include "common/base/version.h"
 #include "common/net/socket.h"
+#include "common/text/json_fields.h"
 
 namespace tusk::cluster {
 namespace {
@@ -160,14 +160,14 @@ std::string ToJson(const HostFacts& facts) {
 }
 
 std::optional<HostFacts> ParseHostFacts(std::string_view text) {
-  const auto document = ParseJson(text);
-  const auto& json = ObjectOf(&document);
+  const auto document = text::ParseJson(text);
+  const auto& json = text::ObjectOf(&document);
   if (!json.contains("time_ms")) return std::nullopt;
   HostFacts facts;
-  for (const auto& [name, value] : kTexts) facts.*value = TextOf(json, name);
-  for (const auto& [name, value] : kNumbers) facts.*value = WholeOf(json, name);
-  const auto& counters = ObjectOf(json.if_contains("counters"));
-  for (const char* counter : kCounters) facts.counters[counter] = WholeOf(counters, counter);
+  for (const auto& [name, value] : kTexts) facts.*value = text::TextOf(json, name);
+  for (const auto& [name, value] : kNumbers) facts.*value = text::WholeOf(json, name);
+  const auto& counters = text::ObjectOf(json.if_contains("counters"));
+  for (const char* counter : kCounters) facts.counters[counter] = text::WholeOf(counters, counter);
   return facts;
 }
 

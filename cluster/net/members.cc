@@ -5,8 +5,8 @@
 #include <sstream>
 
 #include "cluster/console/protocol/settings.h"
-#include "cluster/net/json_fields.h"
 #include "common/rpc/leader_client.h"
+#include "common/text/json_fields.h"
 #include "coordination/protocol/settings.h"
 #include "dfs/protocol/settings.h"
 #include "ingest/protocol/settings.h"
@@ -123,9 +123,9 @@ std::string ActiveMaster(const std::string& role, const std::vector<Member>& mem
   for (const Member& member : members) {
     const auto status = statuses.find(member.name);
     if (member.role != role || status == statuses.end()) continue;
-    const auto& group = ObjectOf(ObjectOf(&status->second).if_contains("group"));
-    const std::pair rank(ListOf(group, "members").size(), WholeOf(group, "term"));
-    if (TextOf(group, "role") != "active" || rank <= highest) continue;
+    const auto& group = text::ObjectOf(text::ObjectOf(&status->second).if_contains("group"));
+    const std::pair rank(text::ListOf(group, "members").size(), text::WholeOf(group, "term"));
+    if (text::TextOf(group, "role") != "active" || rank <= highest) continue;
     highest = rank;
     active = member.name;
   }
@@ -134,36 +134,37 @@ std::string ActiveMaster(const std::string& role, const std::vector<Member>& mem
 
 void AddNodes(const boost::json::value& namenode, const boost::json::value& jobtracker, const boost::json::value& coordinator,
               const config::Config& config, std::vector<Member>* members) {
-  const auto& datanodes = ListOf(ObjectOf(&namenode), "nodes");
-  const auto& trackers = ListOf(ObjectOf(&jobtracker), "trackers");
+  const auto& datanodes = text::ListOf(text::ObjectOf(&namenode), "nodes");
+  const auto& trackers = text::ListOf(text::ObjectOf(&jobtracker), "trackers");
   std::vector<Member> found;
   for (const auto& entry : datanodes) {
     if (found.size() == kMaxReportedNodes) break;
-    const auto& node = ObjectOf(&entry);
-    found.push_back(OfNode(TextOf(node, "name"), "datanode", TextOf(node, "host"),
-                           {{"pages", PortOf(node, "http_port")}, {"data", PortOf(node, "data_port")}}));
+    const auto& node = text::ObjectOf(&entry);
+    found.push_back(OfNode(text::TextOf(node, "name"), "datanode", text::TextOf(node, "host"),
+                           {{"pages", text::PortOf(node, "http_port")}, {"data", text::PortOf(node, "data_port")}}));
   }
   for (const auto& entry : trackers) {
     if (found.size() >= 2 * kMaxReportedNodes) break;
-    const auto& node = ObjectOf(&entry);
-    const std::string name = TextOf(node, "name"), host = TextOf(node, "host");
+    const auto& node = text::ObjectOf(&entry);
+    const std::string name = text::TextOf(node, "name"), host = text::TextOf(node, "host");
     if (!namenode.is_object()) {
       found.push_back(OfNode(name, "datanode", host,
                              {{"pages", Port(config, dfs::kDataNodeHttpPort)}, {"data", Port(config, dfs::kDataNodePort)}}));
     }
     found.push_back(OfNode(name, "tasktracker", host,
-                           {{"pages", PortOf(node, "http_port")},
-                            {"requests", PortOf(node, "rpc_port")},
+                           {{"pages", text::PortOf(node, "http_port")},
+                            {"requests", text::PortOf(node, "rpc_port")},
                             {"map output", Port(config, mr::kShufflePort)}}));
   }
   std::erase_if(found, [](const Member& member) { return member.node.empty() || member.host.empty(); });
   const auto configured = std::ranges::find(*members, "coordinator", &Member::role);
-  for (const auto& entry : ListOf(ObjectOf(&coordinator), "members")) {
+  for (const auto& entry : text::ListOf(text::ObjectOf(&coordinator), "members")) {
     if (configured == members->end()) break;
-    const auto& other = ObjectOf(&entry);
-    const net::Endpoint at = EndpointOf(TextOf(other, "address")), clients = EndpointOf(TextOf(other, "client_address"));
+    const auto& other = text::ObjectOf(&entry);
+    const net::Endpoint at = EndpointOf(text::TextOf(other, "address")),
+                        clients = EndpointOf(text::TextOf(other, "client_address"));
     if (IsEverywhere(at.host) || at.host == configured->host) continue;
-    const std::string node = "coordinator" + std::to_string(WholeOf(other, "number"));
+    const std::string node = "coordinator" + std::to_string(text::WholeOf(other, "number"));
     Member member =
         OfNode(node, "coordinator", at.host, {{"pages", configured->pages}, {"clients", clients.port}, {"members", at.port}});
     member.name = node;
@@ -195,7 +196,7 @@ std::vector<Member> ConfiguredTabletServers(const config::Config& config, const 
 std::vector<Member> FurtherTabletServers(const boost::json::value& status, const config::Config& config,
                                          const std::vector<Member>& known) {
   std::vector<Member> further;
-  for (const auto& entry : ListOf(ObjectOf(&status), "server_addresses")) {
+  for (const auto& entry : text::ListOf(text::ObjectOf(&status), "server_addresses")) {
     if (further.size() == kMaxReportedNodes) break;
     const net::Endpoint address = EndpointOf(entry.is_string() ? std::string(entry.get_string()) : std::string());
     if (IsEverywhere(address.host) || HasTabletServerOn(address.host, known) || HasTabletServerOn(address.host, further))

@@ -3,28 +3,28 @@
 #include <iostream>
 
 #include "cluster/net/commands.h"
-#include "cluster/net/json_fields.h"
 #include "cluster/net/probers.h"
 #include "common/base/json_writer.h"
 #include "common/cli/command_line.h"
+#include "common/text/json_fields.h"
 
 namespace tusk::cluster {
 namespace {
 
 std::string StateOf(const boost::json::object& peer) {
-  if (FlagOf(peer, "cut_off")) return "cut off";
-  if (FlagOf(peer, "connecting")) return "connecting";
-  if (!FlagOf(peer, "connected")) return "closed";
-  return WholeOf(peer, "open_calls") > 0 ? "busy" : "idle";
+  if (text::FlagOf(peer, "cut_off")) return "cut off";
+  if (text::FlagOf(peer, "connecting")) return "connecting";
+  if (!text::FlagOf(peer, "connected")) return "closed";
+  return text::WholeOf(peer, "open_calls") > 0 ? "busy" : "idle";
 }
 
 void PrintPeer(const std::string& daemon, const boost::json::object& peer) {
-  const std::string why = TextOf(peer, "last_error");
-  std::printf("%-20s %-22s %-11s %5lld %7lld %6lld %5lld %6lld  %s\n", daemon.c_str(), TextOf(peer, "peer").c_str(),
-              StateOf(peer).c_str(), static_cast<long long>(WholeOf(peer, "open_calls")),
-              static_cast<long long>(WholeOf(peer, "waiting")), static_cast<long long>(WholeOf(peer, "opened")),
-              static_cast<long long>(WholeOf(peer, "closed_idle")), static_cast<long long>(WholeOf(peer, "closed_broken")),
-              why.c_str());
+  const std::string why = text::TextOf(peer, "last_error");
+  std::printf("%-20s %-22s %-11s %5lld %7lld %6lld %5lld %6lld  %s\n", daemon.c_str(), text::TextOf(peer, "peer").c_str(),
+              StateOf(peer).c_str(), static_cast<long long>(text::WholeOf(peer, "open_calls")),
+              static_cast<long long>(text::WholeOf(peer, "waiting")), static_cast<long long>(text::WholeOf(peer, "opened")),
+              static_cast<long long>(text::WholeOf(peer, "closed_idle")),
+              static_cast<long long>(text::WholeOf(peer, "closed_broken")), why.c_str());
 }
 
 int Pools(const config::Config& config, bool only_cut_off, bool wants_json) {
@@ -37,11 +37,11 @@ int Pools(const config::Config& config, bool only_cut_off, bool wants_json) {
   for (size_t i = 0; i < members.size(); ++i) {
     if (!replies[i].good()) continue;
     ++answering;
-    const auto document = ParseJson(replies[i].answer.body);
-    for (const auto& entry : ListOf(ObjectOf(&document), "peers")) {
-      const auto& peer = ObjectOf(&entry);
-      cut_off += FlagOf(peer, "cut_off") ? 1 : 0;
-      if (only_cut_off && !FlagOf(peer, "cut_off")) continue;
+    const auto document = text::ParseJson(replies[i].answer.body);
+    for (const auto& entry : text::ListOf(text::ObjectOf(&document), "peers")) {
+      const auto& peer = text::ObjectOf(&entry);
+      cut_off += text::FlagOf(peer, "cut_off") ? 1 : 0;
+      if (only_cut_off && !text::FlagOf(peer, "cut_off")) continue;
       if (json) {
         json.Next().Object("daemon", members[i].name, "state", StateOf(peer), "channel", RawJson{boost::json::serialize(peer)});
         continue;

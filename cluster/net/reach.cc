@@ -9,12 +9,12 @@
 #include <set>
 
 #include "cluster/net/ask.h"
-#include "cluster/net/json_fields.h"
 #include "common/base/clock.h"
 #include "common/base/json_writer.h"
 #include "common/base/try.h"
 #include "common/http/http_client.h"
 #include "common/net/socket.h"
+#include "common/text/json_fields.h"
 
 namespace tusk::cluster {
 namespace {
@@ -150,25 +150,26 @@ std::string ToJson(const std::vector<Route>& routes) {
 }
 
 std::vector<Route> ParseRoutes(std::string_view text) {
-  const auto document = ParseJson(text);
+  const auto document = text::ParseJson(text);
   std::vector<Route> routes;
-  for (const auto& entry : ListOf(ObjectOf(&document), "ways")) {
-    const auto& json = ObjectOf(&entry);
-    Route route{.to = TextOf(json, "to"), .host = TextOf(json, "host")};
-    route.found_role = TextOf(json, "found_role");
-    route.found_name = TextOf(json, "found_name");
-    route.median_ms = NumberOf(json, "median_ms");
-    route.p99_ms = NumberOf(json, "p99_ms");
-    route.kernel_ms = NumberOf(json, "kernel_ms");
-    route.bytes_per_second = NumberOf(json, "bytes_per_second");
-    route.stalled = FlagOf(json, "stalled");
-    for (const auto& item : ListOf(json, "ports")) {
-      const auto& port = ObjectOf(&item);
-      const auto kind = std::ranges::find(kKinds, TextOf(port, "state")) - std::begin(kKinds);
+  for (const auto& entry : text::ListOf(text::ObjectOf(&document), "ways")) {
+    const auto& json = text::ObjectOf(&entry);
+    Route route{.to = text::TextOf(json, "to"), .host = text::TextOf(json, "host")};
+    route.found_role = text::TextOf(json, "found_role");
+    route.found_name = text::TextOf(json, "found_name");
+    route.median_ms = text::NumberOf(json, "median_ms");
+    route.p99_ms = text::NumberOf(json, "p99_ms");
+    route.kernel_ms = text::NumberOf(json, "kernel_ms");
+    route.bytes_per_second = text::NumberOf(json, "bytes_per_second");
+    route.stalled = text::FlagOf(json, "stalled");
+    for (const auto& item : text::ListOf(json, "ports")) {
+      const auto& port = text::ObjectOf(&item);
+      const auto kind = std::ranges::find(kKinds, text::TextOf(port, "state")) - std::begin(kKinds);
       const auto known = std::min<size_t>(static_cast<size_t>(kind), std::size(kKinds) - 1);
-      route.ports.push_back({TextOf(port, "use"),
-                             PortOf(port, "number"),
-                             {static_cast<Kind>(known), TextOf(port, "address"), TextOf(port, "reason"), NumberOf(port, "ms")}});
+      route.ports.push_back(
+          {text::TextOf(port, "use"),
+           text::PortOf(port, "number"),
+           {static_cast<Kind>(known), text::TextOf(port, "address"), text::TextOf(port, "reason"), text::NumberOf(port, "ms")}});
     }
     routes.push_back(std::move(route));
   }

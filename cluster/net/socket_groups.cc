@@ -5,8 +5,8 @@
 #include <set>
 #include <tuple>
 
-#include "cluster/net/json_fields.h"
 #include "common/base/json_writer.h"
+#include "common/text/json_fields.h"
 
 namespace tusk::cluster {
 
@@ -59,13 +59,13 @@ std::string ToJson(const std::vector<SocketGroup>& groups, size_t most) {
 }
 
 std::vector<SocketGroup> ParseSocketGroups(std::string_view text) {
-  const auto document = ParseJson(text);
+  const auto document = text::ParseJson(text);
   std::vector<SocketGroup> groups;
-  for (const auto& entry : ListOf(ObjectOf(&document), "groups")) {
-    const auto& json = ObjectOf(&entry);
-    const auto number = [&](const char* name) { return static_cast<uint64_t>(std::max<int64_t>(0, WholeOf(json, name))); };
-    groups.push_back({FlagOf(json, "outgoing"), PortOf(json, "port"), TextOf(json, "peer"), TextOf(json, "state"),
-                      number("count"), number("retransmitted"), number("unsent"), number("unread"),
+  for (const auto& entry : text::ListOf(text::ObjectOf(&document), "groups")) {
+    const auto& json = text::ObjectOf(&entry);
+    const auto number = [&](const char* name) { return static_cast<uint64_t>(std::max<int64_t>(0, text::WholeOf(json, name))); };
+    groups.push_back({text::FlagOf(json, "outgoing"), text::PortOf(json, "port"), text::TextOf(json, "peer"),
+                      text::TextOf(json, "state"), number("count"), number("retransmitted"), number("unsent"), number("unread"),
                       static_cast<uint32_t>(number("slowest_us"))});
   }
   return groups;
@@ -99,10 +99,11 @@ std::string StatesJson(const SocketStates& states) {
 }
 
 SocketStates ParseStates(std::string_view text) {
-  const auto document = ParseJson(text);
-  const auto& json = ObjectOf(&document);
+  const auto document = text::ParseJson(text);
+  const auto& json = text::ObjectOf(&document);
   SocketStates states;
-  for (const auto& state : json) states[state.key()] = static_cast<uint64_t>(std::max<int64_t>(0, WholeOf(json, state.key())));
+  for (const auto& state : json)
+    states[state.key()] = static_cast<uint64_t>(std::max<int64_t>(0, text::WholeOf(json, state.key())));
   return states;
 }
 

@@ -4,8 +4,8 @@
 #include <array>
 #include <cstdio>
 
-#include "cluster/net/json_fields.h"
 #include "common/base/json_writer.h"
+#include "common/text/json_fields.h"
 
 namespace tusk::cluster {
 
@@ -52,14 +52,14 @@ std::string ToJson(const std::vector<trace::Span>& spans) {
 }
 
 std::vector<trace::Span> ParseSpans(std::string_view text) {
-  const auto document = ParseJson(text);
+  const auto document = text::ParseJson(text);
   std::vector<trace::Span> spans;
-  for (const auto& entry : ListOf(ObjectOf(&document), "spans")) {
-    const auto& json = ObjectOf(&entry);
+  for (const auto& entry : text::ListOf(text::ObjectOf(&document), "spans")) {
+    const auto& json = text::ObjectOf(&entry);
     constexpr int64_t kMaxJsonInteger = int64_t{1} << 53;  // what JSON's numbers hold
-    const auto micros = [&](const char* name) { return std::clamp<int64_t>(WholeOf(json, name), 0, kMaxJsonInteger); };
-    spans.push_back({static_cast<uint32_t>(WholeOf(json, "trace")), TextOf(json, "what"), TextOf(json, "peer"),
-                     micros("begin_us"), micros("took_us"), TextOf(json, "failure")});
+    const auto micros = [&](const char* name) { return std::clamp<int64_t>(text::WholeOf(json, name), 0, kMaxJsonInteger); };
+    spans.push_back({static_cast<uint32_t>(text::WholeOf(json, "trace")), text::TextOf(json, "what"), text::TextOf(json, "peer"),
+                     micros("begin_us"), micros("took_us"), text::TextOf(json, "failure")});
   }
   return spans;
 }

@@ -8,6 +8,7 @@
 #include <boost/json/parse.hpp>
 #include "common/avro/defaults.h"
 #include "common/base/try.h"
+#include "common/text/json_fields.h"
 
 namespace tusk::avro {
 namespace {
@@ -40,11 +41,6 @@ constexpr LogicalName kLogicalNames[] = {{"decimal", Kind::kBytes, Logical::kDec
 
 Status InvalidSchema(const std::string& why) { return InvalidArgument("the Avro schema is invalid: " + why); }
 
-std::optional<std::string> StringMember(const boost::json::object& object, std::string_view key) {
-  const boost::json::value* const value = object.if_contains(key);
-  return value != nullptr && value->is_string() ? std::optional(std::string(value->get_string())) : std::nullopt;
-}
-
 std::optional<int64_t> IntegerMember(const boost::json::object& object, std::string_view key) {
   const boost::json::value* const value = object.if_contains(key);
   return value != nullptr && value->is_int64() ? std::optional(value->get_int64()) : std::nullopt;
@@ -66,7 +62,7 @@ std::string FullName(const std::string& name, const std::string& space) {
 }
 
 void SetLogicalType(const boost::json::object& object, Node* node) {
-  const auto name = StringMember(object, "logicalType");
+  const auto name = text::OptionalTextOf(object, "logicalType");
   const auto* const found = std::ranges::find_if(
       kLogicalNames, [&](const LogicalName& known) { return known.name == name && known.kind == node->kind; });
   if (found == std::end(kLogicalNames)) return;
@@ -144,9 +140,9 @@ class SchemaParser {
 
   // Returns the namespace of the type.
   Result<std::string> Define(const boost::json::object& object, const std::string& space, Node* node) {
-    const auto name = StringMember(object, "name");
+    const auto name = text::OptionalTextOf(object, "name");
     if (!name) return InvalidSchema("a record, enum or fixed has no name");
-    node->name = FullName(*name, StringMember(object, "namespace").value_or(space));
+    node->name = FullName(*name, text::OptionalTextOf(object, "namespace").value_or(space));
     if (node->name.size() > 1024) return InvalidSchema("the name of a type has more than 1024 bytes");
     if (!named_.emplace(node->name, node).second) return InvalidSchema("the type \"" + node->name + "\" is defined twice");
     TUSK_ASSIGN(node->aliases, StringsMember(object, "aliases"));
@@ -161,7 +157,7 @@ class SchemaParser {
     node->fields.reserve(fields->get_array().size());
     std::set<std::string> names;
     for (const boost::json::value& json : fields->get_array()) {
-      const auto name = json.is_object() ? StringMember(json.get_object(), "name") : std::nullopt;
+      const auto name = json.is_object() ? text::OptionalTextOf(json.get_object(), "name") : std::nullopt;
       if (!name || !json.get_object().contains("type"))
         return InvalidSchema("a field of " + node->name + " lacks its name or its type");
       if (!names.insert(*name).second)
@@ -176,7 +172,7 @@ class SchemaParser {
 
   static Status ParseSymbols(const boost::json::object& object, Node* node) {
     TUSK_ASSIGN(node->symbols, StringsMember(object, "symbols"));
-    const auto found = std::ranges::find(node->symbols, StringMember(object, "default").value_or(""));
+    const auto found = std::ranges::find(node->symbols, text::OptionalTextOf(object, "default").value_or(""));
     if (found != node->symbols.end()) node->default_symbol = static_cast<size_t>(found - node->symbols.begin());
     return OkStatus();
   }

@@ -11,6 +11,7 @@
 #include "common/login/digests.h"
 #include "common/login/login.h"
 #include "common/text/base64_url.h"
+#include "common/text/json_fields.h"
 
 namespace tusk::login {
 namespace {
@@ -32,11 +33,6 @@ json::object ObjectOrEmpty(std::string_view text) {
   return !error && value.is_object() ? std::move(value.get_object()) : json::object();
 }
 
-std::string TextMember(const json::object& object, std::string_view name) {
-  const json::value* const value = object.if_contains(name);
-  return value != nullptr && value->is_string() ? std::string(value->get_string()) : std::string();
-}
-
 // Every comparison with the result is false if the member is no number.
 double NumberMember(const json::object& object, std::string_view name) {
   const json::value* const value = object.if_contains(name);
@@ -56,18 +52,18 @@ std::shared_ptr<EVP_PKEY> PublicKey(const char* type, OSSL_PARAM_BLD* builder) {
 }
 
 JwtKey KeyOfJson(const json::object& given) {
-  JwtKey key{TextMember(given, "kid"), TextMember(given, "alg"), nullptr};
+  JwtKey key{text::TextOf(given, "kid"), text::TextOf(given, "alg"), nullptr};
   const auto builder = Owned(OSSL_PARAM_BLD_new(), OSSL_PARAM_BLD_free);
-  const std::string type = TextMember(given, "kty"), curve = TextMember(given, "crv");
+  const std::string type = text::TextOf(given, "kty"), curve = text::TextOf(given, "crv");
   if (type == "RSA" && (key.algorithm.empty() || key.algorithm.starts_with("RS"))) {
-    const auto modulus = Owned(NewNumber(BytesOrEmpty(TextMember(given, "n"))), BN_free);
-    const auto exponent = Owned(NewNumber(BytesOrEmpty(TextMember(given, "e"))), BN_free);
+    const auto modulus = Owned(NewNumber(BytesOrEmpty(text::TextOf(given, "n"))), BN_free);
+    const auto exponent = Owned(NewNumber(BytesOrEmpty(text::TextOf(given, "e"))), BN_free);
     OSSL_PARAM_BLD_push_BN(builder.get(), OSSL_PKEY_PARAM_RSA_N, modulus.get());
     OSSL_PARAM_BLD_push_BN(builder.get(), OSSL_PKEY_PARAM_RSA_E, exponent.get());
     if (key.algorithm.empty()) key.algorithm = "RS";
     if (BN_num_bits(modulus.get()) >= kMinRsaBits) key.key = PublicKey("RSA", builder.get());
   } else if (type == "EC" && (curve == "P-256" || curve == "P-384" || curve == "P-521")) {
-    const std::string point = "\x04" + BytesOrEmpty(TextMember(given, "x")) + BytesOrEmpty(TextMember(given, "y"));
+    const std::string point = "\x04" + BytesOrEmpty(text::TextOf(given, "x")) + BytesOrEmpty(text::TextOf(given, "y"));
     OSSL_PARAM_BLD_push_utf8_string(builder.get(), OSSL_PKEY_PARAM_GROUP_NAME, curve.c_str(), 0);
     OSSL_PARAM_BLD_push_octet_string(builder.get(), OSSL_PKEY_PARAM_PUB_KEY, point.data(), point.size());
     key.algorithm = curve == "P-521" ? "ES512" : "ES" + curve.substr(2);
@@ -103,18 +99,18 @@ bool HasSigned(const JwtKey& key, const EVP_MD* hash, std::string_view text, std
 
 bool HasAudience(const json::object& claims, const std::string& audience) {
   const json::value* const value = claims.if_contains("aud");
-  if (value == nullptr || !value->is_array()) return TextMember(claims, "aud") == audience;
+  if (value == nullptr || !value->is_array()) return text::TextOf(claims, "aud") == audience;
   return std::count(value->get_array().begin(), value->get_array().end(), json::value(audience.c_str())) > 0;
 }
 
 Result<std::string> UserOfClaims(const json::object& claims, const JwtRules& rules, int64_t now_s) {
-  if (TextMember(claims, "iss") != rules.issuer) return Denied("the JWT's issuer is not " + rules.issuer);
+  if (text::TextOf(claims, "iss") != rules.issuer) return Denied("the JWT's issuer is not " + rules.issuer);
   if (!HasAudience(claims, rules.audience)) return Denied("the JWT's audience is not " + rules.audience);
   const bool is_current = NumberMember(claims, "exp") > static_cast<double>(now_s - kJwtClockSkewSeconds);
   if (!is_current) return Denied("the JWT has expired, or has no expiry; get a new one");
   const bool has_begun = NumberMember(claims, "nbf") <= static_cast<double>(now_s + kJwtClockSkewSeconds);
   if (claims.contains("nbf") && !has_begun) return Denied("the JWT is not valid yet; check the clocks");
-  std::string user = TextMember(claims, rules.user_claim);
+  std::string user = text::TextOf(claims, rules.user_claim);
   if (!net::CheckUserName(user).ok() || user.find('/') != user.npos)
     return Denied("the JWT's claim " + rules.user_claim + " is no user's name; see login.jwt_user_claim");
   return user;
@@ -129,7 +125,7 @@ Result<std::vector<JwtKey>> ParseJwtKeys(std::string_view text) {
   std::vector<JwtKey> keys;
   for (const json::value& given : list->get_array()) {
     const json::object* const object = given.if_object();
-    if (object == nullptr || (object->contains("use") && TextMember(*object, "use") != "sig")) continue;
+    if (object == nullptr || (object->contains("use") && text::TextOf(*object, "use") != "sig")) continue;
     if (JwtKey key = KeyOfJson(*object); key.key != nullptr) keys.push_back(std::move(key));
   }
   return keys;
@@ -143,7 +139,7 @@ Result<std::string> VerifyJwt(std::string_view jwt, const std::vector<JwtKey>& k
   if (jwt.size() > kMaxJwtBytes || !LooksLikeJwt(jwt)) return Denied("this is no signed JWT of at most 32 KiB");
   const std::string_view signed_part = jwt.substr(0, jwt.rfind('.'));
   const json::object header = ObjectOrEmpty(BytesOrEmpty(jwt.substr(0, jwt.find('.'))));
-  const std::string algorithm = TextMember(header, "alg"), key_id = TextMember(header, "kid");
+  const std::string algorithm = text::TextOf(header, "alg"), key_id = text::TextOf(header, "kid");
   const EVP_MD* const hash = HashOfAlgorithm(algorithm);
   if (hash == nullptr) return Denied("the JWT's algorithm is none of RS256, RS384, RS512, ES256, ES384 and ES512");
   if (header.contains("crit")) return Denied("the JWT has critical extensions, which are not supported");

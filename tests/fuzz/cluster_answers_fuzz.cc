@@ -7,11 +7,11 @@
 #include "cluster/doctor/diagnose.h"
 #include "cluster/logs/log_reader.h"
 #include "cluster/net/balancer_text.h"
-#include "cluster/net/json_fields.h"
 #include "cluster/net/reach.h"
 #include "cluster/net/socket_groups.h"
 #include "cluster/trace/waterfall.h"
 #include "common/observe/log_record.h"
+#include "common/text/json_fields.h"
 #include "coordination/protocol/settings.h"
 #include "dfs/protocol/settings.h"
 #include "ingest/protocol/settings.h"
@@ -52,7 +52,7 @@ const config::Config& Settings() {
 
 void DiagnoseStatus(std::string_view text) {
   ClusterFacts facts;
-  const boost::json::value status = ParseJson(text);
+  const boost::json::value status = text::ParseJson(text);
   std::vector<Member> members = MastersOf(Settings());
   AddNodes(status, status, status, Settings(), &members);
   for (const Member& member : members) facts.daemons.push_back({.member = member});

@@ -10,6 +10,7 @@
 #include "cluster/console/web/user_files.h"
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/json_fields.h"
 #include "dfs/protocol/path.h"
 #include "mapreduce/datastream/status/stream_folder.h"
 
@@ -22,11 +23,6 @@ constexpr uint64_t kMaxLineageFileBytes = 64 << 10, kMaxJobIdBytes = 1024;
 bool IsNoStream(const Status& status) {
   const Code code = status.code();
   return code == Code::kNotFound || code == Code::kPermissionDenied || code == Code::kNotADirectory;
-}
-
-std::string TextIn(const boost::json::object& object, std::string_view key) {
-  const boost::json::value* const value = object.if_contains(key);
-  return value != nullptr && value->is_string() ? std::string(value->get_string()) : "";
 }
 
 Result<boost::json::object> ParseObjectOf(const std::string& origin, std::string_view text) {
@@ -73,7 +69,7 @@ class StreamSurvey {
     TUSK_ASSIGN(boost::json::object list, AskJobTracker("/streams.json"));
     if (!list["streams"].is_array()) return Corruption("the JobTracker's /streams.json has no list of streams");
     for (const boost::json::value& one : list["streams"].get_array()) {
-      const std::string folder = one.is_object() ? TextIn(one.get_object(), "folder") : "";
+      const std::string folder = one.is_object() ? text::TextOf(one.get_object(), "folder") : "";
       if (folder.empty()) {
         ++hidden_;
       } else {
@@ -96,8 +92,8 @@ class StreamSurvey {
       // The JobTracker forgets old jobs.
       if (job.status().code() == Code::kNotFound) continue;
       if (job.ok()) described["id"] = *id;
-      described["detail"] = job.ok() ? TextIn(*job, "failure") : job.status().message();
-      const std::string outcome = job.ok() ? text::ToLower(TextIn(*job, "outcome")) : "silent";
+      described["detail"] = job.ok() ? text::TextOf(*job, "failure") : job.status().message();
+      const std::string outcome = job.ok() ? text::ToLower(text::TextOf(*job, "outcome")) : "silent";
       if (outcome != "succeeded") described["state"] = outcome == "running" ? "starting" : outcome;
     }
     return OkStatus();

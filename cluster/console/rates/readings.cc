@@ -5,6 +5,8 @@
 #include <charconv>
 #include <cmath>
 
+#include "common/text/json_fields.h"
+
 namespace tusk::console {
 namespace {
 
@@ -29,17 +31,6 @@ constexpr ChartedMetric kChartedMetrics[] = {
     {"coordinator", "coordination_requests", "tusk_coordination_requests_total"},
 };
 
-std::string TextField(const boost::json::object& object, std::string_view name) {
-  const auto* const value = object.if_contains(name);
-  return value != nullptr && value->is_string() ? std::string(value->get_string()) : std::string();
-}
-
-std::optional<double> NumberField(const boost::json::object& object, std::string_view name) {
-  const auto* const value = object.if_contains(name);
-  if (value == nullptr || !value->is_number()) return std::nullopt;
-  return value->to_number<double>();
-}
-
 // Returns the objects in the list `name` of a JSON document.
 std::vector<boost::json::object> ListedObjects(std::string_view body, std::string_view name) {
   boost::json::parse_options options;
@@ -57,13 +48,13 @@ std::vector<boost::json::object> ListedObjects(std::string_view body, std::strin
 
 void AddStreamReadings(std::string_view body, std::vector<Reading>* readings) {
   for (const boost::json::object& stream : ListedObjects(body, "streams")) {
-    const std::string id = TextField(stream, "id"), name = TextField(stream, "name"), user = TextField(stream, "user");
+    const std::string id = text::TextOf(stream, "id"), name = text::TextOf(stream, "name"), user = text::TextOf(stream, "user");
     if (name.empty() || user.empty()) continue;
     // Streams of one user may have the same name if their folders differ, and their lags must not be added.
     const std::string label = name + " " + id;
-    if (const auto records = NumberField(stream, "records"))
+    if (const auto records = text::OptionalNumberOf(stream, "records"))
       readings->push_back({{"stream_records", label, user}, id, *records, true});
-    if (const auto lag_ms = NumberField(stream, "lag_ms"))
+    if (const auto lag_ms = text::OptionalNumberOf(stream, "lag_ms"))
       readings->push_back({{"stream_lag", label, user}, id, *lag_ms / 1000, false});
   }
 }
@@ -71,9 +62,9 @@ void AddStreamReadings(std::string_view body, std::vector<Reading>* readings) {
 // The gateway shows the names and the lag of subscriptions to every user.
 void AddSubscriptionReadings(std::string_view body, std::vector<Reading>* readings) {
   for (const boost::json::object& subscription : ListedObjects(body, "subscriptions")) {
-    const std::string name = TextField(subscription, "name");
-    const auto lag_ms = NumberField(subscription, "lag_ms");
-    if (name.empty() || !lag_ms || TextField(subscription, "state") != "running") continue;
+    const std::string name = text::TextOf(subscription, "name");
+    const auto lag_ms = text::OptionalNumberOf(subscription, "lag_ms");
+    if (name.empty() || !lag_ms || text::TextOf(subscription, "state") != "running") continue;
     readings->push_back({{"subscription_lag", name}, name, *lag_ms / 1000, false});
   }
 }

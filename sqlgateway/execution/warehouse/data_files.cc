@@ -12,6 +12,7 @@
 #include "common/base/clock.h"
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/json_fields.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/execution/engine/held_file.h"
 #include "sqlgateway/execution/jobs/batch_plan.h"
@@ -94,11 +95,6 @@ FileLayout FileLayoutOf(const tables::Metadata& metadata) {
   return layout;
 }
 
-std::optional<std::string> ReportedText(const boost::json::value& object, std::string_view key) {
-  const auto* value = object.is_object() ? object.get_object().if_contains(key) : nullptr;
-  return value != nullptr && value->is_string() ? std::optional(std::string(value->get_string())) : std::nullopt;
-}
-
 std::string WithUsedScales(std::string stats, uint64_t rows, const boost::json::value& columns,
                            const tables::Metadata& metadata) {
   boost::json::array used;
@@ -106,7 +102,7 @@ std::string WithUsedScales(std::string stats, uint64_t rows, const boost::json::
     if (!KeepsScale(field)) continue;
     const std::string name = ScaleColumnOf(field);
     const auto* const reported = columns.is_object() ? columns.get_object().if_contains(SqlName(name).sql()) : nullptr;
-    if (reported == nullptr || ReportedText(*reported, "null_count") != std::to_string(rows)) used.emplace_back(name);
+    if (reported == nullptr || text::OptionalTextOf(*reported, "null_count") != std::to_string(rows)) used.emplace_back(name);
   }
   if (used.empty()) return stats;
   // Parsing the statistics would round their decimals.
@@ -121,10 +117,11 @@ std::string StatsOf(uint64_t rows, const boost::json::value& columns, const tabl
   for (size_t i = 0; i < metadata.fields.size() && columns.is_object(); ++i) {
     const auto* stats = columns.get_object().if_contains(text::QuoteSqlName(tables::PhysicalName(metadata.fields[i])));
     if (stats == nullptr) continue;
-    if (const auto count = ReportedText(*stats, "null_count")) all.columns[i].nulls = std::strtoull(count->c_str(), nullptr, 10);
+    if (const auto count = text::OptionalTextOf(*stats, "null_count"))
+      all.columns[i].nulls = std::strtoull(count->c_str(), nullptr, 10);
     // The engine's bounds leave out NaN, which is the largest value, and JSON has no number for it.
-    if (ReportedText(*stats, "has_nan") == "true") continue;
-    const auto low = ReportedText(*stats, "min"), high = ReportedText(*stats, "max");
+    if (text::OptionalTextOf(*stats, "has_nan") == "true") continue;
+    const auto low = text::OptionalTextOf(*stats, "min"), high = text::OptionalTextOf(*stats, "max");
     if (!low || !high || (high->empty() && !low->empty())) continue;
     all.columns[i].low = low;
     all.columns[i].high = high;
@@ -249,7 +246,7 @@ class FileWriter {
     boost::system::error_code error;
     file.stats = StatsOf(records, boost::json::parse(report.Text(row, 4).value_or("{}"), error), target_.snapshot->metadata);
     const boost::json::value keys = boost::json::parse(report.Text(row, 5).value_or("{}"), error);
-    for (const std::string& column : layout_.partition_columns) file.partition[column] = ReportedText(keys, column);
+    for (const std::string& column : layout_.partition_columns) file.partition[column] = text::OptionalTextOf(keys, column);
     written->rows += records;
   }
 

@@ -3,6 +3,7 @@
 #include <boost/json.hpp>
 #include <utility>
 
+#include "common/text/json_fields.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
 #include "sqlgateway/execution/warehouse/model_property.h"
 #include "sqlgateway/values/protocol/sql_error.h"
@@ -20,16 +21,6 @@ boost::json::value JsonProperty(const std::map<std::string, std::string>& proper
   const auto found = properties.find(key);
   boost::system::error_code error;
   return found == properties.end() ? boost::json::value() : boost::json::parse(found->second, error);
-}
-
-std::string PropertyMember(const boost::json::value& json, std::string_view key) {
-  const auto* value = json.is_object() ? json.get_object().if_contains(key) : nullptr;
-  return value != nullptr && value->is_string() ? std::string(value->get_string()) : "";
-}
-
-bool PropertyFlag(const boost::json::value& json, std::string_view key) {
-  const auto* value = json.is_object() ? json.get_object().if_contains(key) : nullptr;
-  return value != nullptr && value->is_bool() && value->get_bool();
 }
 
 std::vector<std::string> PropertyTexts(const boost::json::value& json) {
@@ -58,7 +49,7 @@ std::string BoundText(const dialect::PartitionBound& bound) {
 std::optional<MaterializedView> MaterializedViewOf(const tables::Metadata& metadata) {
   const boost::json::value json = JsonProperty(metadata.configuration, kMaterializedViewProperty);
   if (!json.is_object()) return std::nullopt;
-  return MaterializedView{PropertyMember(json, "text"), PropertyMember(json, "search_path"), PropertyFlag(json, "populated")};
+  return MaterializedView{text::TextOf(json, "text"), text::TextOf(json, "search_path"), text::FlagOf(json, "populated")};
 }
 
 void PutMaterializedView(const MaterializedView& view, tables::Metadata* metadata) {
@@ -69,7 +60,7 @@ void PutMaterializedView(const MaterializedView& view, tables::Metadata* metadat
 std::optional<UserTypeUse> UserTypeOf(const tables::Field& field) {
   const boost::json::value json = JsonProperty(field.metadata, kUserTypeProperty);
   if (!json.is_object()) return std::nullopt;
-  return UserTypeUse{{PropertyMember(json, "schema"), PropertyMember(json, "name")}, PropertyFlag(json, "array")};
+  return UserTypeUse{{text::TextOf(json, "schema"), text::TextOf(json, "name")}, text::FlagOf(json, "array")};
 }
 
 void SetUserType(const std::optional<UserTypeUse>& type, tables::Field* field) {
@@ -115,10 +106,10 @@ std::vector<AttachedPartition> AttachedPartitionsOf(const tables::Metadata& meta
   const boost::json::value json = JsonProperty(metadata.configuration, kPartitionsProperty);
   if (!json.is_array()) return partitions;
   for (const boost::json::value& each : json.get_array()) {
-    dialect::PartitionBound bound{{}, PropertyMember(each, "from"), PropertyMember(each, "to")};
+    dialect::PartitionBound bound{{}, text::TextOf(each, "from"), text::TextOf(each, "to")};
     const auto* const listed = each.is_object() ? each.get_object().if_contains("in") : nullptr;
     if (listed != nullptr) bound.listed = PropertyTexts(*listed);
-    partitions.push_back({{PropertyMember(each, "schema"), PropertyMember(each, "name")}, bound, BoundText(bound)});
+    partitions.push_back({{text::TextOf(each, "schema"), text::TextOf(each, "name")}, bound, BoundText(bound)});
   }
   return partitions;
 }
@@ -139,7 +130,7 @@ void SetAttachedPartitions(const std::vector<AttachedPartition>& partitions, tab
 std::optional<dialect::Name> PartitionParentOf(const tables::Metadata& metadata) {
   const boost::json::value json = JsonProperty(metadata.configuration, kParentProperty);
   if (!json.is_object()) return std::nullopt;
-  return dialect::Name{PropertyMember(json, "schema"), PropertyMember(json, "name")};
+  return dialect::Name{text::TextOf(json, "schema"), text::TextOf(json, "name")};
 }
 
 void SetPartitionParent(const std::optional<dialect::Name>& parent, tables::Metadata* metadata) {

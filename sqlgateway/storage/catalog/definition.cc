@@ -3,27 +3,12 @@
 #include <boost/json.hpp>
 
 #include "common/base/json_writer.h"
+#include "common/text/json_fields.h"
 
 namespace tusk::sql::catalog {
 namespace {
 
 constexpr std::string_view kKinds[] = {"view", "files", "table", "sequence", "type", "functions", "marker"};
-
-std::string TextOf(const boost::json::object& object, std::string_view key) {
-  const auto* value = object.if_contains(key);
-  return value != nullptr && value->is_string() ? std::string(value->get_string()) : "";
-}
-
-bool FlagOf(const boost::json::object& object, std::string_view key) {
-  const auto* value = object.if_contains(key);
-  return value != nullptr && value->is_bool() && value->get_bool();
-}
-
-const boost::json::array& ItemsOf(const boost::json::object& object, std::string_view key) {
-  static const boost::json::array kNone;
-  const auto* value = object.if_contains(key);
-  return value != nullptr && value->is_array() ? value->get_array() : kNone;
-}
 
 void WriteUserType(const UserType& type, JsonWriter& json) {
   if (type.is_enum) {
@@ -36,14 +21,15 @@ void WriteUserType(const UserType& type, JsonWriter& json) {
 
 UserType ReadUserType(const boost::json::object& object) {
   UserType type{.is_enum = object.contains("labels"),
-                .base_type = TextOf(object, "base_type"),
-                .default_text = TextOf(object, "default"),
-                .not_null = FlagOf(object, "not_null")};
-  for (const auto& label : ItemsOf(object, "labels")) {
+                .base_type = text::TextOf(object, "base_type"),
+                .default_text = text::TextOf(object, "default"),
+                .not_null = text::FlagOf(object, "not_null")};
+  for (const auto& label : text::ListOf(object, "labels")) {
     if (label.is_string()) type.labels.emplace_back(label.get_string());
   }
-  for (const auto& check : ItemsOf(object, "checks")) {
-    if (check.is_object()) type.checks.push_back({TextOf(check.get_object(), "name"), TextOf(check.get_object(), "text")});
+  for (const auto& check : text::ListOf(object, "checks")) {
+    if (check.is_object())
+      type.checks.push_back({text::TextOf(check.get_object(), "name"), text::TextOf(check.get_object(), "text")});
   }
   return type;
 }
@@ -65,21 +51,21 @@ std::vector<FunctionParameter> ReadFunctionParameters(const boost::json::array& 
   std::vector<FunctionParameter> parameters;
   for (const auto& item : list) {
     if (const auto* object = item.if_object())
-      parameters.push_back({TextOf(*object, "name"), TextOf(*object, "type"), TextOf(*object, "default")});
+      parameters.push_back({text::TextOf(*object, "name"), text::TextOf(*object, "type"), text::TextOf(*object, "default")});
   }
   return parameters;
 }
 
 UserFunction ReadUserFunction(const boost::json::object& object) {
-  return {.parameters = ReadFunctionParameters(ItemsOf(object, "parameters")),
-          .result_type = TextOf(object, "result_type"),
-          .result_columns = ReadFunctionParameters(ItemsOf(object, "result_columns")),
-          .returns_set = FlagOf(object, "returns_set"),
-          .strict = FlagOf(object, "strict"),
-          .volatility = TextOf(object, "volatility"),
-          .text = TextOf(object, "text"),
-          .has_standard_body = FlagOf(object, "standard_body"),
-          .comment = TextOf(object, "comment")};
+  return {.parameters = ReadFunctionParameters(text::ListOf(object, "parameters")),
+          .result_type = text::TextOf(object, "result_type"),
+          .result_columns = ReadFunctionParameters(text::ListOf(object, "result_columns")),
+          .returns_set = text::FlagOf(object, "returns_set"),
+          .strict = text::FlagOf(object, "strict"),
+          .volatility = text::TextOf(object, "volatility"),
+          .text = text::TextOf(object, "text"),
+          .has_standard_body = text::FlagOf(object, "standard_body"),
+          .comment = text::TextOf(object, "comment")};
 }
 
 }  // namespace
@@ -107,34 +93,34 @@ Result<Definition> ParseDefinition(std::string_view text) {
   const auto* object = error ? nullptr : json.if_object();
   if (object == nullptr) return Corruption("the definition of a relation is not JSON");
   Definition definition;
-  const std::string kind = TextOf(*object, "kind");
+  const std::string kind = text::TextOf(*object, "kind");
   size_t which = 0;
   while (which < std::size(kKinds) && kKinds[which] != kind) ++which;
   if (which == std::size(kKinds))
     return Corruption("a relation is of the unknown kind \"" + kind + "\"; a newer program may have written it");
   definition.kind = static_cast<Definition::Kind>(which);
-  definition.text = TextOf(*object, "text");
-  definition.search_path = TextOf(*object, "search_path");
-  definition.location = TextOf(*object, "location");
+  definition.text = text::TextOf(*object, "text");
+  definition.search_path = text::TextOf(*object, "search_path");
+  definition.location = text::TextOf(*object, "location");
   // Releases have stored paths such as "//data", which must not be taken for the name of a host.
   while (definition.location.starts_with("//")) definition.location.erase(0, 1);
-  definition.format = TextOf(*object, "format");
-  definition.comment = TextOf(*object, "comment");
+  definition.format = text::TextOf(*object, "format");
+  definition.comment = text::TextOf(*object, "comment");
   if (definition.kind == Definition::Kind::kType) definition.type = ReadUserType(*object);
   if (definition.kind == Definition::Kind::kFunctions) {
-    for (const auto& function : ItemsOf(*object, "functions")) {
+    for (const auto& function : text::ListOf(*object, "functions")) {
       if (function.is_object()) definition.functions.push_back(ReadUserFunction(function.get_object()));
     }
   }
   if (const auto* options = object->if_contains("options"); options != nullptr && options->is_object()) {
     for (const auto& option : options->get_object())
-      definition.options.emplace_back(option.key(), TextOf(options->get_object(), option.key()));
+      definition.options.emplace_back(option.key(), text::TextOf(options->get_object(), option.key()));
   }
   if (const auto* columns = object->if_contains("columns"); columns != nullptr && columns->is_array()) {
     for (const auto& column : columns->get_array()) {
       if (!column.is_object()) return Corruption("a relation has a column that is no JSON object");
       const auto& fields = column.get_object();
-      definition.columns.push_back({TextOf(fields, "name"), TextOf(fields, "type"), TextOf(fields, "comment")});
+      definition.columns.push_back({text::TextOf(fields, "name"), text::TextOf(fields, "type"), text::TextOf(fields, "comment")});
     }
   }
   return definition;

@@ -4,6 +4,7 @@
 #include <boost/json.hpp>
 #include <utility>
 
+#include "common/text/json_fields.h"
 #include "sqlgateway/storage/tables/protocol_rules.h"
 
 namespace tusk::sql::tables {
@@ -11,25 +12,9 @@ namespace {
 
 constexpr std::string_view kKeyProperty = "tusk.key.", kIndexProperty = "tusk.index.", kForeignKeyProperty = "tusk.foreign_key.";
 
-std::string MemberText(const boost::json::object& object, std::string_view key) {
-  const auto* value = object.if_contains(key);
-  return value != nullptr && value->is_string() ? std::string(value->get_string()) : "";
-}
-
-bool MemberFlag(const boost::json::object& object, std::string_view key) {
-  const auto* value = object.if_contains(key);
-  return value != nullptr && value->is_bool() && value->get_bool();
-}
-
-const boost::json::array& MemberList(const boost::json::object& object, std::string_view key) {
-  static const boost::json::array kNone;
-  const auto* value = object.if_contains(key);
-  return value != nullptr && value->is_array() ? value->get_array() : kNone;
-}
-
 std::vector<std::string> MemberNames(const boost::json::object& object, std::string_view key) {
   std::vector<std::string> names;
-  for (const boost::json::value& name : MemberList(object, key)) {
+  for (const boost::json::value& name : text::ListOf(object, key)) {
     if (name.is_string()) names.emplace_back(name.get_string());
   }
   return names;
@@ -57,23 +42,23 @@ std::vector<std::pair<std::string, boost::json::object>> ObjectsWithPrefix(const
 
 Index ReadIndex(const std::string& name, Index::Kind kind, const boost::json::object& json) {
   Index index{.name = name, .kind = kind};
-  for (const boost::json::value& element : MemberList(json, "columns")) {
+  for (const boost::json::value& element : text::ListOf(json, "columns")) {
     if (element.is_string()) index.elements.push_back({.column = std::string(element.get_string())});
     if (const auto* parts = element.if_object()) {
-      index.elements.push_back({MemberText(*parts, "column"), MemberText(*parts, "text"), MemberText(*parts, "ordering")});
+      index.elements.push_back({text::TextOf(*parts, "column"), text::TextOf(*parts, "text"), text::TextOf(*parts, "ordering")});
     }
   }
   index.included = MemberNames(json, "included");
-  if (const std::string method = MemberText(json, "method"); !method.empty()) index.method = method;
-  index.predicate_text = MemberText(json, "predicate_text");
-  index.nulls_not_distinct = MemberFlag(json, "nulls_not_distinct");
-  index.enforced = index.IsUnique() && index.IsOnColumns() && MemberFlag(json, "enforced");
-  index.comment = MemberText(json, "comment");
+  if (const std::string method = text::TextOf(json, "method"); !method.empty()) index.method = method;
+  index.predicate_text = text::TextOf(json, "predicate_text");
+  index.nulls_not_distinct = text::FlagOf(json, "nulls_not_distinct");
+  index.enforced = index.IsUnique() && index.IsOnColumns() && text::FlagOf(json, "enforced");
+  index.comment = text::TextOf(json, "comment");
   return index;
 }
 
 char ReadReferentialAction(const boost::json::object& json, std::string_view key) {
-  const std::string action = MemberText(json, key);
+  const std::string action = text::TextOf(json, key);
   return action.size() == 1 && std::string_view("arcnd").find(action[0]) != std::string_view::npos ? action[0] : 'a';
 }
 
@@ -83,9 +68,9 @@ std::vector<Index> IndexesOf(const Metadata& metadata) {
   using Kind = Index::Kind;
   std::vector<Index> indexes;
   for (const auto& [name, json] : ObjectsWithPrefix(metadata, kKeyProperty))
-    indexes.push_back(ReadIndex(name, MemberFlag(json, "primary") ? Kind::kPrimaryKey : Kind::kUniqueConstraint, json));
+    indexes.push_back(ReadIndex(name, text::FlagOf(json, "primary") ? Kind::kPrimaryKey : Kind::kUniqueConstraint, json));
   for (const auto& [name, json] : ObjectsWithPrefix(metadata, kIndexProperty))
-    indexes.push_back(ReadIndex(name, MemberFlag(json, "unique") ? Kind::kUniqueIndex : Kind::kPlainIndex, json));
+    indexes.push_back(ReadIndex(name, text::FlagOf(json, "unique") ? Kind::kUniqueIndex : Kind::kPlainIndex, json));
   std::erase_if(indexes, [](const Index& index) { return index.elements.empty(); });
   return indexes;
 }
@@ -135,15 +120,15 @@ std::vector<ForeignKey> ForeignKeysOf(const Metadata& metadata) {
   for (const auto& [name, json] : ObjectsWithPrefix(metadata, kForeignKeyProperty)) {
     ForeignKey key{name,
                    MemberNames(json, "columns"),
-                   MemberText(json, "referenced_schema"),
-                   MemberText(json, "referenced_table"),
+                   text::TextOf(json, "referenced_schema"),
+                   text::TextOf(json, "referenced_table"),
                    MemberNames(json, "referenced_columns"),
                    ReadReferentialAction(json, "on_update"),
                    ReadReferentialAction(json, "on_delete"),
-                   MemberFlag(json, "match_full"),
-                   MemberFlag(json, "deferrable"),
-                   MemberFlag(json, "initially_deferred"),
-                   MemberText(json, "comment")};
+                   text::FlagOf(json, "match_full"),
+                   text::FlagOf(json, "deferrable"),
+                   text::FlagOf(json, "initially_deferred"),
+                   text::TextOf(json, "comment")};
     if (!key.columns.empty() && key.columns.size() == key.referenced_columns.size()) keys.push_back(std::move(key));
   }
   return keys;

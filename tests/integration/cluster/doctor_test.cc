@@ -4,7 +4,7 @@
 #include <cstdlib>
 #include <fstream>
 
-#include "cluster/net/json_fields.h"
+#include "common/text/json_fields.h"
 #include "tests/harness/eventually.h"
 #include "tests/harness/process_cluster.h"
 

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "cluster/net/json_fields.h"
+#include "common/text/json_fields.h"
 #include "coordination/protocol/settings.h"
 #include "dfs/protocol/settings.h"
 #include "ingest/protocol/settings.h"
@@ -21,7 +21,7 @@ class Members : public ::testing::Test {
   std::vector<Member> Look(const std::string& namenode, const std::string& jobtracker,
                            const std::string& coordinator = "") const {
     std::vector<Member> members = MastersOf(config_);
-    AddNodes(ParseJson(namenode), ParseJson(jobtracker), ParseJson(coordinator), config_, &members);
+    AddNodes(text::ParseJson(namenode), text::ParseJson(jobtracker), text::ParseJson(coordinator), config_, &members);
     return members;
   }
   static std::string Names(const std::vector<Member>& members) {
