@@ -1,4 +1,3 @@
-tusk_binary(rpc_bench SOURCES rpc_bench.cc DEPS tusk::common_rpc benchmark::benchmark)
 # What tests/bench/run runs; nothing here is a test.
 tusk_binary(namenode_bench SOURCES namenode_bench.cc
   DEPS tusk::common_cli tusk::common_config tusk::common_observe tusk::common_rpc tusk::dfs_protocol)
@@ -6,7 +5,6 @@ tusk_binary(namenode_scale SOURCES namenode_scale.cc
   DEPS tusk::common_cli tusk::common_observe tusk::coordination_log tusk::dfs_namenode)
 tusk_binary(namenode_state_bench SOURCES namenode_state_bench.cc
   DEPS tusk::common_cli tusk::common_observe tusk::coordination_log tusk::dfs_namenode)
-tusk_binary(block_map_bench SOURCES block_map_bench.cc DEPS tusk::common_cli tusk::dfs_namenode)
 tusk_binary(namenode_cluster_scale SOURCES namenode_cluster_scale.cc simulated_datanodes.cc DEPS tusk::common_cli tusk::dfs_namenode)
 tusk_binary(job_latency_bench SOURCES job_latency_bench.cc
   DEPS tusk::common_cli tusk::common_config tusk::common_observe tusk::common_security tusk::dfs_client tusk::mapreduce_client)
