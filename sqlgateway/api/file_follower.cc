@@ -7,7 +7,7 @@
 #include "sqlgateway/api/external_table.h"
 #include "sqlgateway/api/file_rows.h"
 #include "sqlgateway/api/table_follower.h"
-#include "sqlgateway/execution/engine/text_table.h"
+#include "sqlgateway/execution/engine/formats/text_table.h"
 
 namespace tusk::sql {
 namespace {

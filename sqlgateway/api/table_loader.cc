@@ -7,7 +7,7 @@
 #include "common/base/random.h"
 #include "common/base/try.h"
 #include "common/text/sql_template.h"
-#include "sqlgateway/execution/engine/copy_source.h"
+#include "sqlgateway/execution/engine/scans/copy_source.h"
 #include "sqlgateway/execution/warehouse/commit.h"
 #include "sqlgateway/execution/warehouse/copy_rows.h"
 #include "sqlgateway/execution/warehouse/data_files.h"

@@ -7,7 +7,7 @@
 #include "common/text/sql_template.h"
 #include "sqlgateway/api/external_table.h"
 #include "sqlgateway/api/field_fit.h"
-#include "sqlgateway/execution/engine/text_table.h"
+#include "sqlgateway/execution/engine/formats/text_table.h"
 #include "sqlgateway/execution/jobs/batch_plan.h"
 #include "sqlgateway/storage/tables/path_text.h"
 

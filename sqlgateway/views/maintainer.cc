@@ -8,7 +8,7 @@
 #include "common/base/random.h"
 #include "common/base/try.h"
 #include "dfs/protocol/path.h"
-#include "sqlgateway/execution/engine/output_settings.h"
+#include "sqlgateway/execution/engine/codecs/output_settings.h"
 #include "sqlgateway/execution/warehouse/commit.h"
 #include "sqlgateway/execution/warehouse/table_properties.h"
 #include "sqlgateway/storage/tables/checkpoint.h"

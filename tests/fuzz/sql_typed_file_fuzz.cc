@@ -7,7 +7,7 @@
 #include <duckdb/common/vector_operations/vector_operations.hpp>
 #include "common/avro/container.h"
 #include "common/base/try.h"
-#include "sqlgateway/execution/engine/typed_file.h"
+#include "sqlgateway/execution/engine/formats/typed_file.h"
 #include "tests/fuzz/seeds.h"
 #include "tests/harness/fake_file_system.h"
 

@@ -56,7 +56,7 @@ PUBLIC_PATHS = (
     "tablets/model/escaped_bytes.h",
     "tablets/model/key_range.h",
     "tablets/model/limits.h",
-    "sqlgateway/execution/engine/copy_source.h",
+    "sqlgateway/execution/engine/scans/copy_source.h",
     "sqlgateway/execution/engine/engine.h",
     "sqlgateway/server/command/",
     "sqlgateway/tools/shell/",

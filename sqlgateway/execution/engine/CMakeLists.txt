@@ -1,106 +1,110 @@
 # The only place that includes DuckDB.
 if(TUSK_HAS_SQL)
-  set(orc_source orc_absent.cc)
+  set(orc_source formats/orc_absent.cc)
   set(orc_library "")
   if(TUSK_HAS_ORC)
-    set(orc_source orc_file.cc)
+    set(orc_source formats/orc_file.cc)
     set(orc_library tusk_orc)
   endif()
   tusk_library(sqlgateway_engine
     SOURCES
-      aggregates.cc
-      arithmetic.cc
-      array_assignment.cc
-      array_builders.cc
-      array_elements.cc
-      array_functions.cc
-      array_searches.cc
-      array_shape.cc
-      avro_export.cc
-      avro_file.cc
-      bytea_concat.cc
-      casts.cc
-      codec.cc
-      codec_functions.cc
-      codecs.cc
       column_statistics.cc
-      copy_scan.cc
-      copy_stream.cc
       definitions.cc
-      deleted_rows.cc
-      dfs_files.cc
-      effectful_columns.cc
       engine.cc
       engine_rows.cc
-      engine_type_codec.cc
       errors.cc
       exact_numbers.cc
-      field_conversion.cc file_values.cc
-      file_index.cc
-      file_scan.cc
-      fitter.cc
-      float_functions.cc
-      float_statistics.cc
-      float_sum.cc
-      held_file.cc
-      hive_collections.cc
-      hive_functions.cc
-      json_functions.cc
-      jsonb_type.cc
-      key_pushdown.cc
-      matched_lines.cc
-      model_batches.cc
-      model_description.cc
-      model_functions.cc
-      nested_codecs.cc
-      number_codecs.cc
-      numeric_aggregates.cc
-      numeric_functions.cc
-      numeric_operators.cc
-      numeric_type.cc
-      numeric_vectors.cc
-      output_settings.cc
-      packed_rows.cc
-      parameter.cc
-      parameter_places.cc
-      parquet_calendar.cc parquet_columns.cc
-      pattern_functions.cc
-      percentiles.cc
-      plan_cache.cc
-      plan_columns.cc plan_names.cc
+      query_profile.cc
+      table_names.cc
+      types.cc
+      codecs/codec.cc
+      codecs/codecs.cc
+      codecs/engine_type_codec.cc
+      codecs/fitter.cc
+      codecs/nested_codecs.cc
+      codecs/number_codecs.cc
+      codecs/output_settings.cc
+      codecs/packed_rows.cc
+      codecs/parameter.cc
+      codecs/row_encoder.cc
+      codecs/string_codecs.cc
+      codecs/time_codecs.cc
+      codecs/time_values.cc
+      formats/avro_export.cc
+      formats/avro_file.cc
+      formats/field_conversion.cc
+      formats/file_values.cc
+      formats/matched_lines.cc
+      formats/parquet_calendar.cc
+      formats/parquet_columns.cc
+      formats/text_export.cc
+      formats/text_rows.cc
+      formats/text_scan.cc
+      formats/text_table.cc
+      formats/text_values.cc
+      formats/typed_columns.cc
+      formats/typed_file.cc
+      formats/typed_scan.cc
+      functions/aggregates.cc
+      functions/arithmetic.cc
+      functions/array_assignment.cc
+      functions/array_builders.cc
+      functions/array_elements.cc
+      functions/array_functions.cc
+      functions/array_searches.cc
+      functions/array_shape.cc
+      functions/bytea_concat.cc
+      functions/casts.cc
+      functions/codec_functions.cc
+      functions/float_functions.cc
+      functions/float_statistics.cc
+      functions/float_sum.cc
+      functions/hive_collections.cc
+      functions/hive_functions.cc
+      functions/json_functions.cc
+      functions/jsonb_type.cc
+      functions/model_batches.cc
+      functions/model_description.cc
+      functions/model_functions.cc
+      functions/numeric_aggregates.cc
+      functions/numeric_functions.cc
+      functions/numeric_operators.cc
+      functions/numeric_type.cc
+      functions/numeric_vectors.cc
+      functions/pattern_functions.cc
+      functions/percentiles.cc
+      functions/range_function.cc
+      functions/scalar_functions.cc
+      functions/string_aggregate.cc
+      functions/string_calls.cc
+      functions/string_functions.cc
+      functions/time_functions.cc
+      functions/zorder.cc
+      plans/effectful_columns.cc
+      plans/key_pushdown.cc
+      plans/parameter_places.cc
+      plans/plan_cache.cc
+      plans/plan_columns.cc
+      plans/plan_names.cc
       pruning/constant_range.cc
       pruning/file_pruning.cc
-      pruning/scaled_filters.cc
       pruning/log_counts.cc
       pruning/partition_filter.cc
       pruning/planned_reads.cc
+      pruning/scaled_filters.cc
       pruning/scan_files.cc
-      query_profile.cc
-      range_function.cc
-      row_encoder.cc
-      scalar_functions.cc
-      row_pages.cc sorted_rows.cc
-      string_aggregate.cc
-      string_calls.cc
-      string_codecs.cc
-      string_functions.cc
-      table_files.cc
-      table_names.cc
-      text_export.cc
-      text_rows.cc
-      text_scan.cc
-      text_table.cc
-      text_values.cc
-      time_codecs.cc
-      time_functions.cc
-      time_values.cc
-      typed_columns.cc
-      typed_file.cc
-      typed_scan.cc
-      types.cc
-      virtual_tables.cc
-      zorder.cc
+      scans/copy_scan.cc
+      scans/copy_stream.cc
+      scans/deleted_rows.cc
+      scans/dfs_files.cc
+      scans/file_index.cc
+      scans/file_scan.cc
+      scans/held_file.cc
+      scans/row_pages.cc
+      scans/sorted_rows.cc
+      scans/table_files.cc
+      scans/virtual_tables.cc
       ${orc_source}
-    ALONE column_conditions.cc interval_correlation.cc key_conditions.cc volatile_filters.cc
+    ALONE plans/column_conditions.cc plans/interval_correlation.cc plans/key_conditions.cc plans/volatile_filters.cc
     DEPS ${orc_library} tusk::common_avro tusk::common_base tusk::common_json tusk::dfs_client tusk::sqlgateway_dialect tusk::sqlgateway_files tusk::sqlgateway_hive_functions tusk::sqlgateway_learning PkgConfig::zlib tusk::sqlgateway_protocol tusk::sqlgateway_strings tusk::sqlgateway_tables tusk::sqlgateway_times tusk::sqlgateway_types tusk_duckdb)
 endif()

@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include <duckdb/storage/statistics/numeric_stats.hpp>
-#include "sqlgateway/execution/engine/file_index.h"
+#include "sqlgateway/execution/engine/scans/file_index.h"
 #include "sqlgateway/execution/engine/types.h"
 #include "sqlgateway/storage/tables/data_file_names.h"
 #include "sqlgateway/storage/tables/file_stats.h"

@@ -8,8 +8,8 @@
 #include <duckdb/main/client_context.hpp>
 #include <duckdb/main/prepared_statement.hpp>
 #include <duckdb/main/query_result_stream.hpp>
+#include "sqlgateway/execution/engine/codecs/row_encoder.h"
 #include "sqlgateway/execution/engine/engine.h"
-#include "sqlgateway/execution/engine/row_encoder.h"
 
 namespace tusk::sql::engine {
 

@@ -14,8 +14,8 @@
 
 #include "common/text/encoding.h"
 #include "sqlgateway/execution/engine/errors.h"
-#include "sqlgateway/execution/engine/plan_columns.h"
-#include "sqlgateway/execution/engine/plan_names.h"
+#include "sqlgateway/execution/engine/plans/plan_columns.h"
+#include "sqlgateway/execution/engine/plans/plan_names.h"
 
 namespace tusk::sql::engine {
 namespace {

@@ -14,12 +14,12 @@
 
 #include "common/base/random.h"
 #include "sqlgateway/execution/engine/errors.h"
-#include "sqlgateway/execution/engine/parquet_calendar.h"
-#include "sqlgateway/execution/engine/plan_names.h"
+#include "sqlgateway/execution/engine/formats/parquet_calendar.h"
+#include "sqlgateway/execution/engine/formats/text_scan.h"
+#include "sqlgateway/execution/engine/formats/text_table.h"
+#include "sqlgateway/execution/engine/plans/plan_names.h"
 #include "sqlgateway/execution/engine/pruning/planned_reads.h"
-#include "sqlgateway/execution/engine/table_files.h"
-#include "sqlgateway/execution/engine/text_scan.h"
-#include "sqlgateway/execution/engine/text_table.h"
+#include "sqlgateway/execution/engine/scans/table_files.h"
 
 namespace tusk::sql::engine {
 

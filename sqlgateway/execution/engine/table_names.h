@@ -11,8 +11,8 @@
 
 #include <duckdb/main/database.hpp>
 #include <duckdb/parser/tableref.hpp>
-#include "sqlgateway/execution/engine/dfs_files.h"
 #include "sqlgateway/execution/engine/engine.h"
+#include "sqlgateway/execution/engine/scans/dfs_files.h"
 
 namespace tusk::sql::engine {
 

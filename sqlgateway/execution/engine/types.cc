@@ -5,8 +5,8 @@
 
 #include <duckdb/common/string_util.hpp>
 #include <duckdb/parser/parser.hpp>
-#include "sqlgateway/execution/engine/codecs.h"
-#include "sqlgateway/execution/engine/numeric_vectors.h"
+#include "sqlgateway/execution/engine/codecs/codecs.h"
+#include "sqlgateway/execution/engine/functions/numeric_vectors.h"
 
 namespace tusk::sql::engine {
 namespace {

@@ -12,8 +12,8 @@
 #include <duckdb.hpp>
 #include "common/base/result.h"
 #include "dfs/client/file_system.h"
-#include "sqlgateway/execution/engine/dfs_files.h"
 #include "sqlgateway/execution/engine/engine.h"
+#include "sqlgateway/execution/engine/scans/dfs_files.h"
 
 namespace tusk::sql::jobs {
 

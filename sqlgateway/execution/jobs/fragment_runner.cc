@@ -10,7 +10,7 @@
 #include <utility>
 
 #include "common/base/try.h"
-#include "sqlgateway/execution/engine/plan_names.h"
+#include "sqlgateway/execution/engine/plans/plan_names.h"
 #include "sqlgateway/execution/jobs/plan_file.h"
 #include "sqlgateway/execution/jobs/sorted_output.h"
 #include "sqlgateway/execution/jobs/table_split.h"

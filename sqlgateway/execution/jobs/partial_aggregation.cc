@@ -9,7 +9,7 @@
 #include <duckdb/parser/parser.hpp>
 #include "common/text/delimited.h"
 #include "common/text/sql_template.h"
-#include "sqlgateway/execution/engine/range_function.h"
+#include "sqlgateway/execution/engine/functions/range_function.h"
 #include "sqlgateway/execution/jobs/range_exchange.h"
 
 namespace tusk::sql::jobs {

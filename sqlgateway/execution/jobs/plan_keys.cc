@@ -9,7 +9,7 @@
 #include <duckdb/planner/expression/bound_function_expression.hpp>
 #include <duckdb/planner/expression_binder.hpp>
 #include "common/text/delimited.h"
-#include "sqlgateway/execution/engine/scalar_functions.h"
+#include "sqlgateway/execution/engine/functions/scalar_functions.h"
 
 namespace tusk::sql::jobs {
 

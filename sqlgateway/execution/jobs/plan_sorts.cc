@@ -6,7 +6,7 @@
 #include <duckdb/planner/operator/logical_order.hpp>
 #include <duckdb/planner/operator/logical_top_n.hpp>
 #include "common/text/sql_template.h"
-#include "sqlgateway/execution/engine/range_function.h"
+#include "sqlgateway/execution/engine/functions/range_function.h"
 #include "sqlgateway/execution/jobs/fragmenter.h"
 #include "sqlgateway/execution/jobs/range_exchange.h"
 

@@ -14,7 +14,7 @@
 #include <duckdb/planner/expression_iterator.hpp>
 #include <duckdb/planner/operator/logical_projection.hpp>
 #include "common/text/sql_template.h"
-#include "sqlgateway/execution/engine/range_function.h"
+#include "sqlgateway/execution/engine/functions/range_function.h"
 #include "sqlgateway/execution/jobs/fragmenter.h"
 #include "sqlgateway/execution/jobs/range_exchange.h"
 

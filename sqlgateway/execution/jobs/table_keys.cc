@@ -12,8 +12,8 @@
 #include <duckdb/planner/operator/logical_comparison_join.hpp>
 #include <duckdb/planner/operator/logical_projection.hpp>
 #include "common/text/sql_template.h"
-#include "sqlgateway/execution/engine/file_index.h"
-#include "sqlgateway/execution/engine/text_table.h"
+#include "sqlgateway/execution/engine/formats/text_table.h"
+#include "sqlgateway/execution/engine/scans/file_index.h"
 #include "sqlgateway/execution/jobs/hot_keys.h"
 #include "sqlgateway/execution/jobs/join_sides.h"
 #include "sqlgateway/execution/jobs/table_split.h"

@@ -11,10 +11,10 @@
 #include <duckdb/planner/operator/logical_comparison_join.hpp>
 #include <duckdb/planner/operator/logical_projection.hpp>
 #include "common/text/sql_template.h"
+#include "sqlgateway/execution/engine/codecs/time_values.h"
+#include "sqlgateway/execution/engine/formats/text_table.h"
 #include "sqlgateway/execution/engine/pruning/constant_range.h"
 #include "sqlgateway/execution/engine/pruning/file_pruning.h"
-#include "sqlgateway/execution/engine/text_table.h"
-#include "sqlgateway/execution/engine/time_values.h"
 #include "sqlgateway/execution/jobs/join_sides.h"
 #include "sqlgateway/execution/jobs/plan_keys.h"
 #include "sqlgateway/execution/jobs/table_split.h"

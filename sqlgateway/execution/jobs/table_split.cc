@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "common/text/sql_quoting.h"
-#include "sqlgateway/execution/engine/text_table.h"
+#include "sqlgateway/execution/engine/formats/text_table.h"
 #include "sqlgateway/execution/jobs/key_ranges.h"
 #include "sqlgateway/storage/tables/file_stats.h"
 #include "sqlgateway/storage/tables/row_count.h"

@@ -3,7 +3,7 @@
 #include <memory>
 #include <utility>
 
-#include "sqlgateway/execution/engine/copy_source.h"
+#include "sqlgateway/execution/engine/scans/copy_source.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
 
 namespace tusk::sql::warehouse {

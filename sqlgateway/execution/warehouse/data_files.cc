@@ -14,7 +14,7 @@
 #include "common/text/ascii.h"
 #include "common/text/json_fields.h"
 #include "common/text/sql_template.h"
-#include "sqlgateway/execution/engine/held_file.h"
+#include "sqlgateway/execution/engine/scans/held_file.h"
 #include "sqlgateway/execution/jobs/batch_plan.h"
 #include "sqlgateway/execution/jobs/sorted_output.h"
 #include "sqlgateway/execution/warehouse/numeric_scales.h"

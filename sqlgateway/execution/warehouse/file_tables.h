@@ -10,7 +10,7 @@
 
 #include "common/base/result.h"
 #include "sqlgateway/execution/engine/engine.h"
-#include "sqlgateway/execution/engine/text_table.h"
+#include "sqlgateway/execution/engine/formats/text_table.h"
 #include "sqlgateway/storage/catalog/definition.h"
 #include "sqlgateway/storage/files/file_listing.h"
 

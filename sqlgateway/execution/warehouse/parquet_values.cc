@@ -4,7 +4,7 @@
 
 #include "common/text/ascii.h"
 #include "common/text/sql_template.h"
-#include "sqlgateway/execution/engine/text_table.h"
+#include "sqlgateway/execution/engine/formats/text_table.h"
 #include "sqlgateway/execution/warehouse/file_tables.h"
 
 namespace tusk::sql::warehouse {

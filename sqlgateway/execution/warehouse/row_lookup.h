@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-#include "sqlgateway/execution/engine/row_index.h"
+#include "sqlgateway/execution/engine/scans/row_index.h"
 #include "sqlgateway/execution/warehouse/temporary_tables.h"
 #include "sqlgateway/execution/warehouse/write_rows.h"
 #include "sqlgateway/language/analyzer/analyzer.h"

@@ -1,4 +1,4 @@
-// Writes the engine's queries that apply, evaluate and describe a model. They call the functions of engine/model_functions.h.
+// Writes the engine's queries that apply, evaluate and describe a model. They call the functions of engine/functions/model_functions.h.
 //
 // Thread: pure functions.
 #pragma once

@@ -4,7 +4,7 @@
 -- The rows come from the worker's functions tusk_...(), which worker/catalog_tables.cc and worker/system/ define. Oids are UINTEGER, and
 -- system_names.cc has the types that the engine's do not say. Everything else is a fact of PostgreSQL 15, with its oids.
 --
--- The engine narrows a scan of those functions to the oids and names that a query asks for (engine/key_pushdown.h). It can do that only through
+-- The engine narrows a scan of those functions to the oids and names that a query asks for (engine/plans/key_pushdown.h). It can do that only through
 -- plain columns, so a view passes keys on unchanged. Stored defaults of earlier releases may call any macro here, so none may be removed.
 --
 -- Form: a statement begins in the first column with CREATE, its end is the only semicolon at a line's end, and it uses only what stands above it. So a worker

@@ -1,4 +1,4 @@
-# Booleans, integers, floating-point numbers, numeric and oid. engine/numeric_vectors.h describes the forms of numeric.
+# Booleans, integers, floating-point numbers, numeric and oid. engine/functions/numeric_vectors.h describes the forms of numeric.
 
 # Casts
 cast implicit(int2) -> int4 = CAST($1 AS INTEGER)

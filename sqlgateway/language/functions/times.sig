@@ -1,4 +1,4 @@
-# Dates, times and intervals. The engine's functions are in engine/time_functions.cc.
+# Dates, times and intervals. The engine's functions are in engine/functions/time_functions.cc.
 
 cast implicit(date) -> timestamp = CAST($1 AS TIMESTAMP)
 function timestamp(date) -> timestamp = CAST($1 AS TIMESTAMP)

@@ -1,7 +1,7 @@
 // Resolves the names and types of a HiveQL query by Hive's rules, and prints the query in the engine's dialect.
 //
 // Every expression is printed with exactly the engine type of its Hive type, so the engine's own conversions never apply.
-// Hive's results come from native operators where they agree, and otherwise from the functions of engine/hive_functions.h.
+// Hive's results come from native operators where they agree, and otherwise from the functions of engine/functions/hive_functions.h.
 // Errors: SqlErrors as Status. Thread: pure functions, apart from what the catalog does.
 #pragma once
 

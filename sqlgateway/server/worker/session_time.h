@@ -6,7 +6,7 @@
 #include <chrono>
 #include <string>
 
-#include "sqlgateway/execution/engine/output_settings.h"
+#include "sqlgateway/execution/engine/codecs/output_settings.h"
 #include "sqlgateway/server/worker/settings.h"
 #include "sqlgateway/values/protocol/session_state.h"
 #include "sqlgateway/values/times/settings.h"

@@ -18,7 +18,7 @@ FileFormat FormatNamed(std::string_view name);
 
 // Whether files of the format carry their own schema, and are read by the engine instead of a TextFile.
 inline bool IsEngineFormat(FileFormat format) { return format >= FileFormat::kParquet; }
-// Whether engine/typed_file.h reads the format.
+// Whether engine/formats/typed_file.h reads the format.
 inline bool IsTypedFormat(FileFormat format) { return format == FileFormat::kAvro || format == FileFormat::kOrc; }
 
 // `head` is the beginning of the file after decompression. Returns a binary format by its magic bytes, and otherwise

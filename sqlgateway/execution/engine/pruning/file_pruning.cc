@@ -8,9 +8,9 @@
 #include <duckdb/planner/expression/bound_between_expression.hpp>
 #include <duckdb/planner/expression/list.hpp>
 #include <duckdb/planner/filter/expression_filter.hpp>
+#include "sqlgateway/execution/engine/formats/text_table.h"
 #include "sqlgateway/execution/engine/pruning/constant_range.h"
 #include "sqlgateway/execution/engine/pruning/partition_filter.h"
-#include "sqlgateway/execution/engine/text_table.h"
 #include "sqlgateway/execution/engine/types.h"
 
 namespace tusk::sql::engine {

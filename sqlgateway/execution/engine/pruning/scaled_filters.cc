@@ -10,7 +10,7 @@
 #include <duckdb/planner/expression/bound_function_expression.hpp>
 #include <duckdb/planner/expression/bound_operator_expression.hpp>
 #include <duckdb/planner/expression_iterator.hpp>
-#include "sqlgateway/execution/engine/numeric_vectors.h"
+#include "sqlgateway/execution/engine/functions/numeric_vectors.h"
 #include "sqlgateway/values/types/numeric_bytes.h"
 
 namespace tusk::sql::engine {

@@ -8,7 +8,7 @@
 
 #include <duckdb/planner/operator/logical_get.hpp>
 #include "sqlgateway/execution/engine/engine.h"
-#include "sqlgateway/execution/engine/file_index.h"
+#include "sqlgateway/execution/engine/scans/file_index.h"
 
 namespace tusk::sql::engine {
 

@@ -2,7 +2,7 @@
 #include <utility>
 
 #include "common/base/try.h"
-#include "sqlgateway/execution/engine/text_table.h"
+#include "sqlgateway/execution/engine/formats/text_table.h"
 #include "sqlgateway/execution/warehouse/copy_rows.h"
 #include "sqlgateway/server/worker/operations/copy_files.h"
 #include "sqlgateway/server/worker/operations/operations.h"

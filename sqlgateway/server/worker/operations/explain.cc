@@ -2,8 +2,8 @@
 #include <boost/json.hpp>
 
 #include "common/base/try.h"
-#include "sqlgateway/execution/engine/plan_columns.h"
-#include "sqlgateway/execution/engine/plan_names.h"
+#include "sqlgateway/execution/engine/plans/plan_columns.h"
+#include "sqlgateway/execution/engine/plans/plan_names.h"
 #include "sqlgateway/execution/engine/query_profile.h"
 #include "sqlgateway/server/worker/listed_rows.h"
 #include "sqlgateway/server/worker/operations/operations.h"

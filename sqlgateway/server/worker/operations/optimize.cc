@@ -8,7 +8,7 @@
 #include "common/base/try.h"
 #include "common/text/delimited.h"
 #include "common/text/sql_template.h"
-#include "sqlgateway/execution/engine/zorder.h"
+#include "sqlgateway/execution/engine/functions/zorder.h"
 #include "sqlgateway/execution/warehouse/analysis.h"
 #include "sqlgateway/execution/warehouse/compaction.h"
 #include "sqlgateway/execution/warehouse/data_files.h"

@@ -7,7 +7,7 @@
 #include "common/base/try.h"
 #include "common/storage/temporary_files.h"
 #include "common/text/sql_template.h"
-#include "sqlgateway/execution/engine/copy_source.h"
+#include "sqlgateway/execution/engine/scans/copy_source.h"
 #include "sqlgateway/execution/warehouse/engine_calls.h"
 #include "sqlgateway/server/worker/remote/foreign_tables.h"
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "sqlgateway/execution/engine/copy_source.h"
+#include "sqlgateway/execution/engine/scans/copy_source.h"
 #include "sqlgateway/server/worker/remote/remote_context.h"
 
 namespace tusk::sql::worker {

@@ -5,7 +5,7 @@
 
 #include <memory>
 
-#include "sqlgateway/execution/engine/copy_source.h"
+#include "sqlgateway/execution/engine/scans/copy_source.h"
 #include "sqlgateway/server/worker/remote/foreign_tables.h"
 
 namespace tusk::sql::worker {

@@ -14,7 +14,7 @@
 #include <vector>
 
 #include "sqlgateway/execution/engine/engine.h"
-#include "sqlgateway/execution/engine/virtual_scan.h"
+#include "sqlgateway/execution/engine/scans/virtual_scan.h"
 #include "sqlgateway/server/worker/system/system_catalog.h"
 
 namespace tusk::sql::worker {

@@ -5,7 +5,7 @@
 
 #include <duckdb/common/vector/struct_vector.hpp>
 #include "common/java/float_text.h"
-#include "sqlgateway/execution/engine/string_calls.h"
+#include "sqlgateway/execution/engine/functions/string_calls.h"
 #include "sqlgateway/language/hive/number_functions.h"
 #include "sqlgateway/language/hive/string_functions.h"
 #include "sqlgateway/tools/pig/functions/datetime.h"

@@ -1,7 +1,7 @@
 #include "sqlgateway/tools/pig/runtime/engine_functions.h"
 
 #include <duckdb/planner/expression/bound_function_expression.hpp>
-#include "sqlgateway/execution/engine/scalar_functions.h"
+#include "sqlgateway/execution/engine/functions/scalar_functions.h"
 #include "sqlgateway/execution/jobs/database.h"
 #include "sqlgateway/tools/pig/functions/scalar_functions.h"
 #include "sqlgateway/tools/pig/runtime/file_scan.h"

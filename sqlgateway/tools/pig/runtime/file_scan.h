@@ -1,6 +1,6 @@
 // The table function tusk_pig_scan(NUMBER), which reads the files of a LOAD or of a temporary result in parallel.
 //
-// The files are described as a text table (engine/text_table.h), which the planner of jobs divides into ranges of bytes.
+// The files are described as a text table (engine/formats/text_table.h), which the planner of jobs divides into ranges of bytes.
 // Thread: any.
 #pragma once
 

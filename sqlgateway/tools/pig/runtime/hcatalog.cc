@@ -8,7 +8,7 @@
 #include "common/base/try.h"
 #include "common/text/ascii.h"
 #include "common/text/sql_template.h"
-#include "sqlgateway/execution/engine/scalar_functions.h"
+#include "sqlgateway/execution/engine/functions/scalar_functions.h"
 #include "sqlgateway/execution/warehouse/commit.h"
 #include "sqlgateway/execution/warehouse/field_properties.h"
 

@@ -10,7 +10,7 @@
 #include "common/base/try.h"
 #include "common/storage/disk.h"
 #include "common/text/hex.h"
-#include "sqlgateway/execution/engine/scalar_functions.h"
+#include "sqlgateway/execution/engine/functions/scalar_functions.h"
 #include "sqlgateway/execution/jobs/sorted_output.h"
 #include "sqlgateway/tools/pig/runtime/row_text.h"
 

@@ -8,7 +8,7 @@
 #include "common/base/try.h"
 #include "common/text/hex.h"
 #include "common/text/sql_template.h"
-#include "sqlgateway/execution/engine/scalar_functions.h"
+#include "sqlgateway/execution/engine/functions/scalar_functions.h"
 #include "sqlgateway/tools/pig/compiler/schema.h"
 #include "sqlgateway/tools/pig/parser/parser.h"
 #include "sqlgateway/tools/pig/runtime/child_program.h"

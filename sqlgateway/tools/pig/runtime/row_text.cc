@@ -2,7 +2,7 @@
 
 #include <duckdb/common/vector/list_vector.hpp>
 #include "common/base/json_text.h"
-#include "sqlgateway/execution/engine/scalar_functions.h"
+#include "sqlgateway/execution/engine/functions/scalar_functions.h"
 #include "sqlgateway/execution/jobs/exchange.h"
 #include "sqlgateway/tools/pig/runtime/vectors.h"
 

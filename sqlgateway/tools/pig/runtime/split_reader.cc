@@ -11,7 +11,7 @@
 #include "common/text/encoding.h"
 #include "dfs/protocol/path.h"
 #include "mapreduce/io/line_reader.h"
-#include "sqlgateway/execution/engine/array_shape.h"
+#include "sqlgateway/execution/engine/functions/array_shape.h"
 #include "sqlgateway/execution/jobs/exchange.h"
 #include "sqlgateway/tools/pig/runtime/vectors.h"
 #include "sqlgateway/tools/pig/runtime/warnings.h"

@@ -10,8 +10,8 @@
 #include <duckdb/common/vector/struct_vector.hpp>
 #include "common/base/json_text.h"
 #include "common/java/float_text.h"
-#include "sqlgateway/execution/engine/array_shape.h"
-#include "sqlgateway/execution/engine/scalar_functions.h"
+#include "sqlgateway/execution/engine/functions/array_shape.h"
+#include "sqlgateway/execution/engine/functions/scalar_functions.h"
 #include "sqlgateway/tools/pig/functions/datetime.h"
 
 namespace tusk::sql::pig {

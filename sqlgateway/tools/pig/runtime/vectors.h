@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include "sqlgateway/execution/engine/codec.h"
+#include "sqlgateway/execution/engine/codecs/codec.h"
 #include "sqlgateway/tools/pig/runtime/datum.h"
 
 namespace tusk::sql::pig {

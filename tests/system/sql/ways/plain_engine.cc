@@ -3,8 +3,8 @@
 #include <duckdb.hpp>
 #include <duckdb/common/vector_operations/vector_operations.hpp>
 #include "common/text/sql_template.h"
+#include "sqlgateway/execution/engine/codecs/row_encoder.h"
 #include "sqlgateway/execution/engine/engine.h"
-#include "sqlgateway/execution/engine/row_encoder.h"
 
 namespace tusk::sql::jobs {
 

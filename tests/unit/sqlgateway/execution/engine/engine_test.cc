@@ -2,8 +2,8 @@
 
 #include <gtest/gtest.h>
 
-#include "sqlgateway/execution/engine/dfs_files.h"
-#include "sqlgateway/execution/engine/virtual_scan.h"
+#include "sqlgateway/execution/engine/scans/dfs_files.h"
+#include "sqlgateway/execution/engine/scans/virtual_scan.h"
 #include "tests/harness/fake_file_system.h"
 #include "tests/harness/java_answers/answers.h"
 

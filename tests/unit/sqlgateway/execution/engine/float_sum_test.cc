@@ -1,4 +1,4 @@
-#include "sqlgateway/execution/engine/float_sum.h"
+#include "sqlgateway/execution/engine/functions/float_sum.h"
 
 #include <gtest/gtest.h>
 

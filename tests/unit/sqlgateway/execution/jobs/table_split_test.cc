@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "sqlgateway/execution/engine/text_table.h"
+#include "sqlgateway/execution/engine/formats/text_table.h"
 #include "sqlgateway/execution/jobs/batch.h"
 #include "sqlgateway/execution/jobs/plan_file.h"
 #include "tests/harness/fake_file_system.h"

@@ -1,0 +1,16 @@
+// The table function tusk_text_scan(NUMBER), which reads the text files of a TableData (text_table.h) in parallel.
+//
+// Thread: any.
+#pragma once
+
+#include <memory>
+
+#include "sqlgateway/execution/engine/scans/dfs_files.h"
+#include "sqlgateway/execution/engine/scans/table_files.h"
+
+namespace tusk::sql::engine {
+
+// Registers the functions that read and write files other than Parquet.
+void AddFileScans(duckdb::DatabaseInstance& database, std::shared_ptr<const FileSource> source, TableByNumber find);
+
+}  // namespace tusk::sql::engine
