@@ -2,8 +2,8 @@
 
 #include "common/base/try.h"
 #include "common/text/sql_template.h"
-#include "sqlgateway/execution/warehouse/field_properties.h"
-#include "sqlgateway/execution/warehouse/packed_files.h"
+#include "sqlgateway/execution/warehouse/files/packed_files.h"
+#include "sqlgateway/execution/warehouse/properties/field_properties.h"
 #include "sqlgateway/storage/rowlog/packed_row.h"
 #include "sqlgateway/storage/tables/protocol_rules.h"
 

@@ -4,7 +4,7 @@
 
 #include "common/base/random.h"
 #include "common/base/try.h"
-#include "sqlgateway/execution/warehouse/table_properties.h"
+#include "sqlgateway/execution/warehouse/properties/table_properties.h"
 #include "sqlgateway/storage/rowlog/dead_letters.h"
 #include "sqlgateway/storage/tables/conflict.h"
 #include "sqlgateway/storage/tables/keys.h"

@@ -6,7 +6,7 @@
 #include "common/base/try.h"
 #include "common/base/units.h"
 #include "ingest/protocol/settings.h"
-#include "sqlgateway/execution/warehouse/table_lookup.h"
+#include "sqlgateway/execution/warehouse/names/table_lookup.h"
 #include "sqlgateway/values/protocol/settings.h"
 
 namespace tusk::sql::ingest {

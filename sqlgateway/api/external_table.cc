@@ -4,8 +4,8 @@
 
 #include "common/base/try.h"
 #include "sqlgateway/api/field_fit.h"
-#include "sqlgateway/execution/warehouse/file_tables.h"
-#include "sqlgateway/execution/warehouse/foreign_tables.h"
+#include "sqlgateway/execution/warehouse/files/file_tables.h"
+#include "sqlgateway/execution/warehouse/files/foreign_tables.h"
 
 namespace tusk::sql {
 namespace {

@@ -8,8 +8,8 @@
 #include "common/base/try.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/execution/engine/engine.h"
-#include "sqlgateway/execution/warehouse/field_properties.h"
-#include "sqlgateway/execution/warehouse/write_rows.h"
+#include "sqlgateway/execution/warehouse/properties/field_properties.h"
+#include "sqlgateway/execution/warehouse/rows/write_rows.h"
 
 namespace tusk::sql {
 namespace {

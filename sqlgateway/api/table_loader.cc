@@ -8,12 +8,12 @@
 #include "common/base/try.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/execution/engine/scans/copy_source.h"
-#include "sqlgateway/execution/warehouse/commit.h"
-#include "sqlgateway/execution/warehouse/copy_rows.h"
-#include "sqlgateway/execution/warehouse/data_files.h"
-#include "sqlgateway/execution/warehouse/field_properties.h"
-#include "sqlgateway/execution/warehouse/table_properties.h"
-#include "sqlgateway/execution/warehouse/upsert.h"
+#include "sqlgateway/execution/warehouse/files/data_files.h"
+#include "sqlgateway/execution/warehouse/properties/field_properties.h"
+#include "sqlgateway/execution/warehouse/properties/table_properties.h"
+#include "sqlgateway/execution/warehouse/rows/copy_rows.h"
+#include "sqlgateway/execution/warehouse/rows/upsert.h"
+#include "sqlgateway/execution/warehouse/transactions/commit.h"
 #include "sqlgateway/storage/tables/protocol_rules.h"
 
 namespace tusk::sql {

@@ -11,7 +11,7 @@
 #include "sqlgateway/api/field_fit.h"
 #include "sqlgateway/api/table_loader.h"
 #include "sqlgateway/api/table_stream.h"
-#include "sqlgateway/execution/warehouse/data_files.h"
+#include "sqlgateway/execution/warehouse/files/data_files.h"
 
 namespace tusk::sql {
 namespace {

@@ -9,7 +9,7 @@
 
 #include "common/config/config.h"
 #include "mapreduce/client/job_client.h"
-#include "sqlgateway/execution/warehouse/write_rows.h"
+#include "sqlgateway/execution/warehouse/rows/write_rows.h"
 
 namespace tusk::sql::views {
 

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "common/base/try.h"
-#include "sqlgateway/execution/warehouse/file_tables.h"
+#include "sqlgateway/execution/warehouse/files/file_tables.h"
 #include "sqlgateway/views/view_input.h"
 
 namespace tusk::sql::views {

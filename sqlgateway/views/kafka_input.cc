@@ -7,7 +7,7 @@
 #include "common/base/try.h"
 #include "common/text/delimited.h"
 #include "dfs/client/read_set.h"
-#include "sqlgateway/execution/warehouse/kafka_tables.h"
+#include "sqlgateway/execution/warehouse/files/kafka_tables.h"
 #include "sqlgateway/views/kafka_values.h"
 #include "sqlgateway/views/latest_offsets.h"
 #include "sqlgateway/views/row_difference.h"

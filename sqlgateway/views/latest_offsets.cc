@@ -10,7 +10,7 @@
 #include "common/process/exit_status.h"
 #include "common/process/installation.h"
 #include "common/process/spawn.h"
-#include "sqlgateway/execution/warehouse/kafka_tables.h"
+#include "sqlgateway/execution/warehouse/files/kafka_tables.h"
 
 namespace tusk::sql::views {
 namespace {

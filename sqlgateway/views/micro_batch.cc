@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "common/base/try.h"
-#include "sqlgateway/execution/warehouse/data_files.h"
+#include "sqlgateway/execution/warehouse/files/data_files.h"
 #include "sqlgateway/storage/tables/row_count.h"
 #include "sqlgateway/views/row_difference.h"
 

@@ -4,7 +4,7 @@
 
 #include "common/base/try.h"
 #include "common/text/delimited.h"
-#include "sqlgateway/execution/warehouse/data_files.h"
+#include "sqlgateway/execution/warehouse/files/data_files.h"
 #include "sqlgateway/views/micro_batch.h"
 #include "sqlgateway/views/row_difference.h"
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "sqlgateway/execution/warehouse/row_lookup.h"
+#include "sqlgateway/execution/warehouse/rows/row_lookup.h"
 #include "sqlgateway/views/view_queries.h"
 
 namespace tusk::sql::views {

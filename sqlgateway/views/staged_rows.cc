@@ -8,7 +8,7 @@
 #include "common/base/try.h"
 #include "common/text/delimited.h"
 #include "common/text/sql_template.h"
-#include "sqlgateway/execution/warehouse/data_files.h"
+#include "sqlgateway/execution/warehouse/files/data_files.h"
 
 namespace tusk::sql::views {
 namespace {

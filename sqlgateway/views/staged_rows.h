@@ -7,7 +7,7 @@
 #include <string>
 #include <utility>
 
-#include "sqlgateway/execution/warehouse/write_rows.h"
+#include "sqlgateway/execution/warehouse/rows/write_rows.h"
 
 namespace tusk::sql::views {
 

@@ -3,8 +3,8 @@
 #include <utility>
 
 #include "common/base/try.h"
-#include "sqlgateway/execution/warehouse/field_properties.h"
-#include "sqlgateway/execution/warehouse/table_properties.h"
+#include "sqlgateway/execution/warehouse/properties/field_properties.h"
+#include "sqlgateway/execution/warehouse/properties/table_properties.h"
 #include "sqlgateway/views/latest_offsets.h"
 #include "sqlgateway/views/query_text.h"
 

@@ -6,7 +6,7 @@
 
 #include "common/base/try.h"
 #include "common/text/sql_template.h"
-#include "sqlgateway/execution/warehouse/parquet_values.h"
+#include "sqlgateway/execution/warehouse/files/parquet_values.h"
 #include "sqlgateway/language/dialect/query_extensions.h"
 #include "sqlgateway/language/dialect/references.h"
 #include "sqlgateway/language/dialect/writer.h"

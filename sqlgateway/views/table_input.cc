@@ -7,11 +7,11 @@
 #include <utility>
 
 #include "common/base/try.h"
-#include "sqlgateway/execution/warehouse/change_feed.h"
-#include "sqlgateway/execution/warehouse/data_files.h"
-#include "sqlgateway/execution/warehouse/deletion_vectors.h"
-#include "sqlgateway/execution/warehouse/model_property.h"
-#include "sqlgateway/execution/warehouse/table_properties.h"
+#include "sqlgateway/execution/warehouse/files/data_files.h"
+#include "sqlgateway/execution/warehouse/files/deletion_vectors.h"
+#include "sqlgateway/execution/warehouse/properties/model_property.h"
+#include "sqlgateway/execution/warehouse/properties/table_properties.h"
+#include "sqlgateway/execution/warehouse/rows/change_feed.h"
 #include "sqlgateway/storage/tables/file_addresses.h"
 #include "sqlgateway/storage/tables/file_stats.h"
 #include "sqlgateway/storage/tables/log_names.h"

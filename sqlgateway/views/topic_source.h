@@ -7,7 +7,7 @@
 #include <string>
 
 #include "mapreduce/datastream/stream_connector.h"
-#include "sqlgateway/execution/warehouse/kafka_tables.h"
+#include "sqlgateway/execution/warehouse/files/kafka_tables.h"
 #include "sqlgateway/views/view_position.h"
 
 namespace tusk::sql::views {

@@ -8,7 +8,7 @@
 #include <memory>
 #include <string>
 
-#include "sqlgateway/execution/warehouse/file_tables.h"
+#include "sqlgateway/execution/warehouse/files/file_tables.h"
 #include "sqlgateway/views/view_plan.h"
 #include "sqlgateway/views/view_position.h"
 

@@ -10,7 +10,7 @@
 
 #include "common/base/clock.h"
 #include "common/base/try.h"
-#include "sqlgateway/execution/warehouse/row_log.h"
+#include "sqlgateway/execution/warehouse/rows/row_log.h"
 #include "sqlgateway/storage/catalog/stored_privileges.h"
 #include "sqlgateway/storage/tables/log_names.h"
 

@@ -7,8 +7,8 @@
 #include "common/base/try.h"
 #include "common/text/delimited.h"
 #include "common/text/sql_template.h"
-#include "sqlgateway/execution/warehouse/analysis.h"
-#include "sqlgateway/execution/warehouse/field_properties.h"
+#include "sqlgateway/execution/warehouse/names/analysis.h"
+#include "sqlgateway/execution/warehouse/properties/field_properties.h"
 #include "sqlgateway/language/dialect/parse.h"
 #include "sqlgateway/language/dialect/scanner.h"
 

@@ -14,8 +14,8 @@
 #include <string>
 #include <vector>
 
-#include "sqlgateway/execution/warehouse/row_lookup.h"
-#include "sqlgateway/execution/warehouse/write_rows.h"
+#include "sqlgateway/execution/warehouse/rows/row_lookup.h"
+#include "sqlgateway/execution/warehouse/rows/write_rows.h"
 #include "sqlgateway/language/analyzer/analyzer.h"
 #include "sqlgateway/views/staged_rows.h"
 

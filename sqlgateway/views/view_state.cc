@@ -6,8 +6,8 @@
 
 #include "common/base/try.h"
 #include "common/text/delimited.h"
-#include "sqlgateway/execution/warehouse/field_properties.h"
-#include "sqlgateway/execution/warehouse/table_properties.h"
+#include "sqlgateway/execution/warehouse/properties/field_properties.h"
+#include "sqlgateway/execution/warehouse/properties/table_properties.h"
 #include "sqlgateway/language/dialect/result_columns.h"
 #include "sqlgateway/views/query_text.h"
 

@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "common/text/sql_template.h"
-#include "sqlgateway/execution/warehouse/field_properties.h"
-#include "sqlgateway/execution/warehouse/table_properties.h"
+#include "sqlgateway/execution/warehouse/properties/field_properties.h"
+#include "sqlgateway/execution/warehouse/properties/table_properties.h"
 #include "sqlgateway/values/types/type.h"
 
 namespace tusk::databases::capture {

@@ -5,7 +5,7 @@
 
 #include "common/base/try.h"
 #include "common/text/sql_template.h"
-#include "sqlgateway/execution/warehouse/renamed_references.h"
+#include "sqlgateway/execution/warehouse/names/renamed_references.h"
 
 namespace tusk::databases::capture {
 namespace {

@@ -3,9 +3,9 @@
 #include "common/base/try.h"
 #include "common/text/delimited.h"
 #include "common/text/sql_template.h"
-#include "sqlgateway/execution/warehouse/changed_rows.h"
-#include "sqlgateway/execution/warehouse/data_files.h"
-#include "sqlgateway/execution/warehouse/deletion_vectors.h"
+#include "sqlgateway/execution/warehouse/files/data_files.h"
+#include "sqlgateway/execution/warehouse/files/deletion_vectors.h"
+#include "sqlgateway/execution/warehouse/rows/changed_rows.h"
 
 namespace tusk::databases::capture {
 namespace {

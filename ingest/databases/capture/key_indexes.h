@@ -1,4 +1,4 @@
-// Decides which files of a subscription's tables get an index from key to row (sqlgateway/execution/warehouse/row_lookup.h).
+// Decides which files of a subscription's tables get an index from key to row (sqlgateway/execution/warehouse/rows/row_lookup.h).
 //
 // These are the large files in which a row has changed. The engine skips most others by the range of their keys, and where it
 // cannot, they get an index too.
@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "sqlgateway/execution/warehouse/row_lookup.h"
+#include "sqlgateway/execution/warehouse/rows/row_lookup.h"
 
 namespace tusk::databases::capture {
 

@@ -5,8 +5,8 @@
 #include "common/base/try.h"
 #include "common/text/sql_template.h"
 #include "ingest/databases/capture/replica.h"
-#include "sqlgateway/execution/warehouse/data_files.h"
-#include "sqlgateway/execution/warehouse/table_properties.h"
+#include "sqlgateway/execution/warehouse/files/data_files.h"
+#include "sqlgateway/execution/warehouse/properties/table_properties.h"
 
 namespace tusk::databases::capture {
 namespace {

@@ -9,8 +9,8 @@
 #include "common/base/time_text.h"
 #include "common/base/try.h"
 #include "common/text/sql_template.h"
-#include "sqlgateway/execution/warehouse/data_files.h"
-#include "sqlgateway/execution/warehouse/deletion_vectors.h"
+#include "sqlgateway/execution/warehouse/files/data_files.h"
+#include "sqlgateway/execution/warehouse/files/deletion_vectors.h"
 
 namespace tusk::databases::capture {
 namespace {

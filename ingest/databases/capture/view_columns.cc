@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "common/base/try.h"
-#include "sqlgateway/execution/warehouse/renamed_references.h"
+#include "sqlgateway/execution/warehouse/names/renamed_references.h"
 
 namespace tusk::databases::capture {
 

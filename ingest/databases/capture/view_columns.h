@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "sqlgateway/execution/warehouse/write_rows.h"
+#include "sqlgateway/execution/warehouse/rows/write_rows.h"
 
 namespace tusk::databases::capture {
 

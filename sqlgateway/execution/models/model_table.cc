@@ -6,9 +6,9 @@
 
 #include "common/base/try.h"
 #include "common/text/sql_quoting.h"
-#include "sqlgateway/execution/warehouse/analysis.h"
-#include "sqlgateway/execution/warehouse/dependencies.h"
-#include "sqlgateway/execution/warehouse/model_property.h"
+#include "sqlgateway/execution/warehouse/names/analysis.h"
+#include "sqlgateway/execution/warehouse/names/dependencies.h"
+#include "sqlgateway/execution/warehouse/properties/model_property.h"
 
 namespace tusk::sql::models {
 namespace {

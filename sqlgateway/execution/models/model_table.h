@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "sqlgateway/execution/warehouse/write_rows.h"
+#include "sqlgateway/execution/warehouse/rows/write_rows.h"
 #include "sqlgateway/language/analyzer/model_definition.h"
 
 namespace tusk::sql::models {

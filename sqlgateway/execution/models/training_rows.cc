@@ -7,7 +7,7 @@
 #include "common/text/hex.h"
 #include "sqlgateway/execution/engine/functions/model_batches.h"
 #include "sqlgateway/execution/jobs/table_split.h"
-#include "sqlgateway/execution/warehouse/data_files.h"
+#include "sqlgateway/execution/warehouse/files/data_files.h"
 #include "sqlgateway/language/analyzer/model_queries.h"
 
 namespace tusk::sql::models {

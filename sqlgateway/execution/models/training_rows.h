@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "sqlgateway/execution/jobs/batch_plan.h"
-#include "sqlgateway/execution/warehouse/write_rows.h"
+#include "sqlgateway/execution/warehouse/rows/write_rows.h"
 #include "sqlgateway/language/analyzer/model_inputs.h"
 #include "sqlgateway/learning/training.h"
 

@@ -1,12 +1,58 @@
 if(TUSK_HAS_SQL)
   tusk_library(sqlgateway_warehouse
-    SOURCES access_control.cc analysis.cc checkpoint_format.cc column_grants.cc commit.cc compaction.cc field_properties.cc file_tables.cc name_binding.cc
-      name_resolver.cc packed_files.cc privilege_changes.cc repeatable_read.cc row_log.cc search_path.cc sequences.cc table_lookup.cc table_name.cc transaction.cc unflushed_rows.cc unique_keys.cc warehouse.cc write_rows.cc
-      copy_rows.cc dropped_objects.cc key_search.cc row_lookup.cc temporary_tables.cc
-      dependencies.cc indexed_dependencies.cc numeric_scales.cc partitions.cc row_conditions.cc lock_conflicts.cc row_locks.cc table_locks.cc
-      renamed_references.cc table_properties.cc user_objects.cc
-      changed_rows.cc data_files.cc deletion_vectors.cc delta_properties.cc portable_checks.cc table_checks.cc
-      adopted_files.cc parquet_footers.cc parquet_values.cc upsert.cc change_feed.cc kafka_tables.cc read_versions.cc
+    SOURCES
+      sequences.cc
+      temporary_tables.cc
+      warehouse.cc
+      files/adopted_files.cc
+      files/checkpoint_format.cc
+      files/compaction.cc
+      files/data_files.cc
+      files/deletion_vectors.cc
+      files/file_tables.cc
+      files/kafka_tables.cc
+      files/packed_files.cc
+      files/parquet_footers.cc
+      files/parquet_values.cc
+      names/analysis.cc
+      names/dependencies.cc
+      names/dropped_objects.cc
+      names/indexed_dependencies.cc
+      names/name_binding.cc
+      names/name_resolver.cc
+      names/renamed_references.cc
+      names/search_path.cc
+      names/table_lookup.cc
+      names/table_name.cc
+      names/user_objects.cc
+      privileges/access_control.cc
+      privileges/column_grants.cc
+      privileges/privilege_changes.cc
+      properties/delta_properties.cc
+      properties/field_properties.cc
+      properties/numeric_scales.cc
+      properties/partitions.cc
+      properties/portable_checks.cc
+      properties/table_properties.cc
+      rows/change_feed.cc
+      rows/changed_rows.cc
+      rows/copy_rows.cc
+      rows/key_search.cc
+      rows/row_conditions.cc
+      rows/row_log.cc
+      rows/row_lookup.cc
+      rows/table_checks.cc
+      rows/unflushed_rows.cc
+      rows/unique_keys.cc
+      rows/upsert.cc
+      rows/write_rows.cc
+      transactions/commit.cc
+      transactions/lock_conflicts.cc
+      transactions/read_versions.cc
+      transactions/repeatable_read.cc
+      transactions/row_locks.cc
+      transactions/table_locks.cc
+      transactions/transaction.cc
     DEPS tusk::common_base tusk::common_json tusk::dfs_client tusk::sqlgateway_analyzer tusk::sqlgateway_batch_plan tusk::sqlgateway_catalog tusk::sqlgateway_dialect tusk::sqlgateway_engine
          tusk::sqlgateway_files tusk::sqlgateway_protocol tusk::sqlgateway_rowlog tusk::sqlgateway_tables)
 endif()

@@ -13,8 +13,8 @@
 #include <vector>
 
 #include "sqlgateway/execution/engine/engine.h"
-#include "sqlgateway/execution/warehouse/name_resolver.h"
-#include "sqlgateway/execution/warehouse/transaction.h"
+#include "sqlgateway/execution/warehouse/names/name_resolver.h"
+#include "sqlgateway/execution/warehouse/transactions/transaction.h"
 #include "sqlgateway/storage/catalog/catalog.h"
 #include "sqlgateway/values/protocol/sql_error.h"
 

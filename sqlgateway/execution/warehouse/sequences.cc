@@ -5,7 +5,7 @@
 #include "common/base/try.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/engine_calls.h"
-#include "sqlgateway/execution/warehouse/table_properties.h"
+#include "sqlgateway/execution/warehouse/properties/table_properties.h"
 #include "sqlgateway/values/protocol/sql_error.h"
 
 namespace tusk::sql::warehouse {

@@ -10,7 +10,7 @@
 #include <mutex>
 #include <string>
 
-#include "sqlgateway/execution/warehouse/name_resolver.h"
+#include "sqlgateway/execution/warehouse/names/name_resolver.h"
 #include "sqlgateway/storage/catalog/sequence.h"
 
 namespace tusk::sql::warehouse {

@@ -4,7 +4,7 @@
 #include <cstdlib>
 
 #include "common/base/try.h"
-#include "sqlgateway/execution/warehouse/write_rows.h"
+#include "sqlgateway/execution/warehouse/rows/write_rows.h"
 
 namespace tusk::sql::warehouse {
 

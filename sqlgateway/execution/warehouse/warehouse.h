@@ -18,10 +18,10 @@
 
 #include "common/base/result.h"
 #include "sqlgateway/execution/warehouse/context.h"
-#include "sqlgateway/execution/warehouse/packed_files.h"
+#include "sqlgateway/execution/warehouse/files/packed_files.h"
+#include "sqlgateway/execution/warehouse/names/table_name.h"
+#include "sqlgateway/execution/warehouse/rows/write_rows.h"
 #include "sqlgateway/execution/warehouse/sequences.h"
-#include "sqlgateway/execution/warehouse/table_name.h"
-#include "sqlgateway/execution/warehouse/write_rows.h"
 #include "sqlgateway/storage/rowlog/record.h"
 
 namespace tusk::sql::warehouse {

@@ -110,7 +110,7 @@ void NoteLockedRelations(Scope& scope, const Node& item, Nodes named) {
   }
 }
 
-// See warehouse/row_locks.h.
+// See warehouse/transactions/row_locks.h.
 Status NoteLocks(Scope& scope, const PgQuery__SelectStmt& select) {
   for (const Node* node : List(select.n_locking_clause, select.locking_clause)) {
     const PgQuery__LockingClause& lock = *node->locking_clause;

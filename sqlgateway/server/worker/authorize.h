@@ -1,5 +1,5 @@
 // The privileges that statements need, as PostgreSQL 15 defines them. Each operation asks before it changes anything.
-// The tables that a query reads are checked where their names are resolved (warehouse/name_binding.cc).
+// The tables that a query reads are checked where their names are resolved (warehouse/names/name_binding.cc).
 //
 // Errors: 42501. Thread: that of the session.
 #pragma once
@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "sqlgateway/execution/warehouse/write_rows.h"
+#include "sqlgateway/execution/warehouse/rows/write_rows.h"
 #include "sqlgateway/language/dialect/statement.h"
 #include "sqlgateway/server/worker/work.h"
 

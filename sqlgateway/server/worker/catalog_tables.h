@@ -5,7 +5,7 @@
 #pragma once
 
 #include "sqlgateway/execution/engine/engine.h"
-#include "sqlgateway/execution/warehouse/name_resolver.h"
+#include "sqlgateway/execution/warehouse/names/name_resolver.h"
 #include "sqlgateway/server/worker/control.h"
 #include "sqlgateway/server/worker/remote_databases.h"
 #include "sqlgateway/values/protocol/session_state.h"

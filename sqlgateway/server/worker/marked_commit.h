@@ -11,8 +11,8 @@
 
 #include "common/base/try.h"
 #include "dfs/client/commit_markers.h"
-#include "sqlgateway/execution/warehouse/commit.h"
-#include "sqlgateway/execution/warehouse/indexed_dependencies.h"
+#include "sqlgateway/execution/warehouse/names/indexed_dependencies.h"
+#include "sqlgateway/execution/warehouse/transactions/commit.h"
 #include "sqlgateway/server/worker/settings.h"
 #include "sqlgateway/server/worker/work.h"
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "dfs/protocol/path.h"
-#include "sqlgateway/execution/warehouse/indexed_dependencies.h"
+#include "sqlgateway/execution/warehouse/names/indexed_dependencies.h"
 #include "sqlgateway/storage/catalog/file_names.h"
 
 namespace tusk::sql::worker {

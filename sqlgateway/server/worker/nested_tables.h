@@ -5,7 +5,7 @@
 
 #include <vector>
 
-#include "sqlgateway/execution/warehouse/transaction.h"
+#include "sqlgateway/execution/warehouse/transactions/transaction.h"
 #include "sqlgateway/server/worker/work.h"
 
 namespace tusk::sql::worker {

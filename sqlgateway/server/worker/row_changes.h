@@ -1,4 +1,4 @@
-// Finds the rows that UPDATE, DELETE and MERGE change, and has warehouse/changed_rows.h store them.
+// Finds the rows that UPDATE, DELETE and MERGE change, and has warehouse/rows/changed_rows.h store them.
 //
 // The changes are first gathered in the engine's temporary table `changes` or, by a job, in files. They have the place of the old
 // row (kFile and kRow, which are NULL if there was none), kKind, and the table's columns as they will be.
@@ -9,8 +9,8 @@
 #include <string_view>
 #include <vector>
 
-#include "sqlgateway/execution/warehouse/changed_rows.h"
-#include "sqlgateway/execution/warehouse/write_rows.h"
+#include "sqlgateway/execution/warehouse/rows/changed_rows.h"
+#include "sqlgateway/execution/warehouse/rows/write_rows.h"
 #include "sqlgateway/server/worker/work.h"
 
 namespace tusk::sql::worker {

@@ -7,7 +7,7 @@
 #include <memory>
 #include <string>
 
-#include "sqlgateway/execution/warehouse/write_rows.h"
+#include "sqlgateway/execution/warehouse/rows/write_rows.h"
 #include "sqlgateway/server/worker/work.h"
 
 namespace tusk::sql::worker {

@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
-#include "sqlgateway/execution/warehouse/name_resolver.h"
-#include "sqlgateway/execution/warehouse/row_lookup.h"
+#include "sqlgateway/execution/warehouse/names/name_resolver.h"
+#include "sqlgateway/execution/warehouse/rows/row_lookup.h"
 #include "sqlgateway/execution/warehouse/sequences.h"
 #include "sqlgateway/language/dialect/statement.h"
 #include "sqlgateway/server/worker/channel.h"

@@ -5,7 +5,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
-#include "sqlgateway/execution/warehouse/search_path.h"
+#include "sqlgateway/execution/warehouse/names/search_path.h"
 #include "sqlgateway/server/worker/inert_settings.h"
 #include "sqlgateway/values/protocol/initial_settings.h"
 #include "sqlgateway/values/protocol/server_version.h"

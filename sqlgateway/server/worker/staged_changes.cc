@@ -5,9 +5,9 @@
 
 #include "common/base/try.h"
 #include "common/text/sql_template.h"
-#include "sqlgateway/execution/warehouse/data_files.h"
-#include "sqlgateway/execution/warehouse/field_properties.h"
-#include "sqlgateway/execution/warehouse/numeric_scales.h"
+#include "sqlgateway/execution/warehouse/files/data_files.h"
+#include "sqlgateway/execution/warehouse/properties/field_properties.h"
+#include "sqlgateway/execution/warehouse/properties/numeric_scales.h"
 #include "sqlgateway/server/worker/row_changes.h"
 #include "sqlgateway/server/worker/run_query.h"
 #include "sqlgateway/storage/tables/column_mapping.h"

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "sqlgateway/execution/warehouse/write_rows.h"
+#include "sqlgateway/execution/warehouse/rows/write_rows.h"
 #include "sqlgateway/language/dialect/statement.h"
 #include "sqlgateway/server/worker/work.h"
 

@@ -4,8 +4,8 @@
 
 #include "common/base/clock.h"
 #include "common/base/try.h"
-#include "sqlgateway/execution/warehouse/table_properties.h"
-#include "sqlgateway/execution/warehouse/unflushed_rows.h"
+#include "sqlgateway/execution/warehouse/properties/table_properties.h"
+#include "sqlgateway/execution/warehouse/rows/unflushed_rows.h"
 #include "sqlgateway/storage/rowlog/visible_rows.h"
 #include "sqlgateway/storage/tables/commit_text.h"
 #include "sqlgateway/storage/tables/log_names.h"

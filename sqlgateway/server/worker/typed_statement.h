@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "sqlgateway/execution/warehouse/analysis.h"
+#include "sqlgateway/execution/warehouse/names/analysis.h"
 #include "sqlgateway/server/worker/work.h"
 
 namespace tusk::sql::worker {

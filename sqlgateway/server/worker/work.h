@@ -11,7 +11,7 @@
 #include "common/base/result.h"
 #include "sqlgateway/execution/engine/engine.h"
 #include "sqlgateway/execution/warehouse/context.h"
-#include "sqlgateway/execution/warehouse/transaction.h"
+#include "sqlgateway/execution/warehouse/transactions/transaction.h"
 #include "sqlgateway/language/dialect/result_columns.h"
 #include "sqlgateway/language/dialect/statement.h"
 #include "sqlgateway/storage/catalog/catalog.h"

@@ -1,4 +1,4 @@
-// A numeric column that is read with its scales (warehouse/numeric_scales.h) is an expression, for which files have no bounds.
+// A numeric column that is read with its scales (warehouse/properties/numeric_scales.h) is an expression, for which files have no bounds.
 //
 // Thread: that of the planner.
 #pragma once

@@ -5,7 +5,7 @@
 #include "common/text/ascii.h"
 #include "common/text/sql_template.h"
 #include "dfs/protocol/path.h"
-#include "sqlgateway/execution/warehouse/field_properties.h"
+#include "sqlgateway/execution/warehouse/properties/field_properties.h"
 #include "sqlgateway/server/worker/authorize.h"
 #include "sqlgateway/server/worker/hive/database_attributes.h"
 #include "sqlgateway/server/worker/hive/statements.h"

@@ -4,7 +4,7 @@
 #include "common/base/try.h"
 #include "common/text/ascii.h"
 #include "common/text/sql_template.h"
-#include "sqlgateway/execution/warehouse/table_properties.h"
+#include "sqlgateway/execution/warehouse/properties/table_properties.h"
 #include "sqlgateway/server/worker/hive/file_writer.h"
 #include "sqlgateway/server/worker/hive/statements.h"
 #include "sqlgateway/server/worker/run_query.h"

@@ -4,8 +4,8 @@
 #include "common/base/try.h"
 #include "common/text/sql_template.h"
 #include "dfs/protocol/path.h"
-#include "sqlgateway/execution/warehouse/file_tables.h"
-#include "sqlgateway/execution/warehouse/write_rows.h"
+#include "sqlgateway/execution/warehouse/files/file_tables.h"
+#include "sqlgateway/execution/warehouse/rows/write_rows.h"
 #include "sqlgateway/language/hive/upload.h"
 #include "sqlgateway/server/worker/hive/statements.h"
 

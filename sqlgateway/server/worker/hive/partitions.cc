@@ -5,7 +5,7 @@
 
 #include "common/base/try.h"
 #include "common/text/delimited.h"
-#include "sqlgateway/execution/warehouse/write_rows.h"
+#include "sqlgateway/execution/warehouse/rows/write_rows.h"
 #include "sqlgateway/language/hive/partition_value.h"
 #include "sqlgateway/language/hive/storage.h"
 #include "sqlgateway/server/worker/operations/foreign_keys.h"

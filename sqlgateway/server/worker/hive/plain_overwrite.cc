@@ -5,7 +5,7 @@
 #include "common/text/ascii.h"
 #include "common/text/delimited.h"
 #include "common/text/sql_template.h"
-#include "sqlgateway/execution/warehouse/analysis.h"
+#include "sqlgateway/execution/warehouse/names/analysis.h"
 #include "sqlgateway/language/dialect/result_columns.h"
 #include "sqlgateway/language/dialect/scanner.h"
 #include "sqlgateway/server/worker/hive/hive.h"

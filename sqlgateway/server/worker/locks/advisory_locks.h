@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-#include "sqlgateway/execution/warehouse/name_resolver.h"
+#include "sqlgateway/execution/warehouse/names/name_resolver.h"
 #include "sqlgateway/server/worker/control.h"
 #include "sqlgateway/server/worker/locks/lock_files.h"
 #include "sqlgateway/values/protocol/session_state.h"

@@ -1,6 +1,6 @@
 // Chooses the operation for a call of the metastore.
 #include "common/base/try.h"
-#include "sqlgateway/execution/warehouse/privilege_changes.h"
+#include "sqlgateway/execution/warehouse/privileges/privilege_changes.h"
 #include "sqlgateway/server/worker/metastore/operations.h"
 
 namespace tusk::sql::worker {

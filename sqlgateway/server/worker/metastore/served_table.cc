@@ -3,8 +3,8 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
-#include "sqlgateway/execution/warehouse/foreign_tables.h"
-#include "sqlgateway/execution/warehouse/table_properties.h"
+#include "sqlgateway/execution/warehouse/files/foreign_tables.h"
+#include "sqlgateway/execution/warehouse/properties/table_properties.h"
 #include "sqlgateway/language/metastore/partition_filter.h"
 #include "sqlgateway/server/worker/metastore/operations.h"
 #include "sqlgateway/storage/files/hive_table.h"

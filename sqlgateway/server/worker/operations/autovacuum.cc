@@ -3,7 +3,7 @@
 #include <glog/logging.h>
 
 #include "common/base/try.h"
-#include "sqlgateway/execution/warehouse/compaction.h"
+#include "sqlgateway/execution/warehouse/files/compaction.h"
 #include "sqlgateway/server/worker/authorize.h"
 #include "sqlgateway/storage/tables/vacuum.h"
 

@@ -1,7 +1,7 @@
 #include <algorithm>
 
 #include "common/base/try.h"
-#include "sqlgateway/execution/warehouse/field_properties.h"
+#include "sqlgateway/execution/warehouse/properties/field_properties.h"
 #include "sqlgateway/server/worker/authorize.h"
 #include "sqlgateway/server/worker/hive/dumped_labels.h"
 #include "sqlgateway/server/worker/operations/constraints.h"

@@ -8,9 +8,9 @@
 #include "common/base/try.h"
 #include "common/text/delimited.h"
 #include "common/text/sql_template.h"
-#include "sqlgateway/execution/warehouse/analysis.h"
 #include "sqlgateway/execution/warehouse/engine_calls.h"
-#include "sqlgateway/execution/warehouse/unique_keys.h"
+#include "sqlgateway/execution/warehouse/names/analysis.h"
+#include "sqlgateway/execution/warehouse/rows/unique_keys.h"
 #include "sqlgateway/server/worker/row_changes.h"
 
 namespace tusk::sql::worker {

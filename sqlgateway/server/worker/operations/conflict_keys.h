@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "sqlgateway/execution/warehouse/write_rows.h"
+#include "sqlgateway/execution/warehouse/rows/write_rows.h"
 #include "sqlgateway/server/worker/operations/operations.h"
 #include "sqlgateway/storage/tables/keys.h"
 

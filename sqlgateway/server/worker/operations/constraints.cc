@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "common/base/try.h"
-#include "sqlgateway/execution/warehouse/table_properties.h"
+#include "sqlgateway/execution/warehouse/properties/table_properties.h"
 #include "sqlgateway/storage/tables/keys.h"
 
 namespace tusk::sql::worker {

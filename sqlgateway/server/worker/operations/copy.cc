@@ -3,7 +3,7 @@
 
 #include "common/base/try.h"
 #include "sqlgateway/execution/engine/formats/text_table.h"
-#include "sqlgateway/execution/warehouse/copy_rows.h"
+#include "sqlgateway/execution/warehouse/rows/copy_rows.h"
 #include "sqlgateway/server/worker/operations/copy_files.h"
 #include "sqlgateway/server/worker/operations/operations.h"
 #include "sqlgateway/values/protocol/copy_writer.h"

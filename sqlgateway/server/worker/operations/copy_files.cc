@@ -3,9 +3,9 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
-#include "sqlgateway/execution/warehouse/field_properties.h"
-#include "sqlgateway/execution/warehouse/file_tables.h"
-#include "sqlgateway/execution/warehouse/write_rows.h"
+#include "sqlgateway/execution/warehouse/files/file_tables.h"
+#include "sqlgateway/execution/warehouse/properties/field_properties.h"
+#include "sqlgateway/execution/warehouse/rows/write_rows.h"
 #include "sqlgateway/server/worker/run_query.h"
 
 namespace tusk::sql::worker {

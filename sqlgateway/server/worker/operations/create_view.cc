@@ -1,7 +1,7 @@
 #include <algorithm>
 
 #include "common/base/try.h"
-#include "sqlgateway/execution/warehouse/analysis.h"
+#include "sqlgateway/execution/warehouse/names/analysis.h"
 #include "sqlgateway/server/worker/authorize.h"
 #include "sqlgateway/server/worker/operations/dependents.h"
 #include "sqlgateway/server/worker/operations/operations.h"

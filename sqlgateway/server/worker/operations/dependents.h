@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "sqlgateway/execution/warehouse/dependencies.h"
+#include "sqlgateway/execution/warehouse/names/dependencies.h"
 #include "sqlgateway/server/worker/work.h"
 
 namespace tusk::sql::worker {

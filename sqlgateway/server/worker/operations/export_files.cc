@@ -13,7 +13,7 @@
 #include "dfs/client/directory_attributes.h"
 #include "dfs/protocol/path.h"
 #include "sqlgateway/execution/jobs/batch_plan.h"
-#include "sqlgateway/execution/warehouse/file_tables.h"
+#include "sqlgateway/execution/warehouse/files/file_tables.h"
 #include "sqlgateway/language/dialect/result_columns.h"
 #include "sqlgateway/server/worker/operations/copy_files.h"
 #include "sqlgateway/server/worker/run_query.h"

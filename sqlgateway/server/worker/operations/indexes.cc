@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "common/base/try.h"
-#include "sqlgateway/execution/warehouse/table_properties.h"
-#include "sqlgateway/execution/warehouse/unique_keys.h"
+#include "sqlgateway/execution/warehouse/properties/table_properties.h"
+#include "sqlgateway/execution/warehouse/rows/unique_keys.h"
 #include "sqlgateway/language/dialect/references.h"
 #include "sqlgateway/language/dialect/writer.h"
 #include "sqlgateway/server/worker/authorize.h"

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "sqlgateway/execution/warehouse/write_rows.h"
+#include "sqlgateway/execution/warehouse/rows/write_rows.h"
 #include "sqlgateway/language/dialect/object_statements.h"
 #include "sqlgateway/server/worker/work.h"
 #include "sqlgateway/storage/tables/keys.h"

@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "sqlgateway/execution/warehouse/table_properties.h"
+#include "sqlgateway/execution/warehouse/properties/table_properties.h"
 #include "sqlgateway/language/dialect/object_statements.h"
 #include "sqlgateway/server/worker/work.h"
 #include "sqlgateway/views/view_options.h"

@@ -5,8 +5,8 @@
 
 #include "common/base/try.h"
 #include "common/text/sql_template.h"
-#include "sqlgateway/execution/warehouse/field_properties.h"
-#include "sqlgateway/execution/warehouse/partitions.h"
+#include "sqlgateway/execution/warehouse/properties/field_properties.h"
+#include "sqlgateway/execution/warehouse/properties/partitions.h"
 #include "sqlgateway/language/dialect/writer.h"
 #include "sqlgateway/server/worker/authorize.h"
 #include "sqlgateway/server/worker/operations/dependents.h"

@@ -1,8 +1,8 @@
-// ATTACH PARTITION, DETACH PARTITION, and changes to the rows of a table with attached partitions (warehouse/partitions.h).
+// ATTACH PARTITION, DETACH PARTITION, and changes to the rows of a table with attached partitions (warehouse/properties/partitions.h).
 // Errors, thread: as in work.h.
 #pragma once
 
-#include "sqlgateway/execution/warehouse/write_rows.h"
+#include "sqlgateway/execution/warehouse/rows/write_rows.h"
 #include "sqlgateway/server/worker/work.h"
 
 namespace tusk::sql::worker {

@@ -1,10 +1,10 @@
 #include <algorithm>
 
 #include "common/base/try.h"
-#include "sqlgateway/execution/warehouse/table_locks.h"
-#include "sqlgateway/execution/warehouse/table_properties.h"
-#include "sqlgateway/execution/warehouse/user_objects.h"
-#include "sqlgateway/execution/warehouse/write_rows.h"
+#include "sqlgateway/execution/warehouse/names/user_objects.h"
+#include "sqlgateway/execution/warehouse/properties/table_properties.h"
+#include "sqlgateway/execution/warehouse/rows/write_rows.h"
+#include "sqlgateway/execution/warehouse/transactions/table_locks.h"
 #include "sqlgateway/server/worker/operations/operations.h"
 
 namespace tusk::sql::worker {

@@ -2,9 +2,9 @@
 #include <utility>
 
 #include "common/base/try.h"
-#include "sqlgateway/execution/warehouse/analysis.h"
 #include "sqlgateway/execution/warehouse/engine_calls.h"
-#include "sqlgateway/execution/warehouse/user_objects.h"
+#include "sqlgateway/execution/warehouse/names/analysis.h"
+#include "sqlgateway/execution/warehouse/names/user_objects.h"
 #include "sqlgateway/language/dialect/parse.h"
 #include "sqlgateway/language/functions/signature.h"
 #include "sqlgateway/server/worker/authorize.h"

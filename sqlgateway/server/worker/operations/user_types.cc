@@ -3,10 +3,10 @@
 #include <utility>
 
 #include "common/base/try.h"
-#include "sqlgateway/execution/warehouse/analysis.h"
-#include "sqlgateway/execution/warehouse/row_conditions.h"
-#include "sqlgateway/execution/warehouse/table_properties.h"
-#include "sqlgateway/execution/warehouse/user_objects.h"
+#include "sqlgateway/execution/warehouse/names/analysis.h"
+#include "sqlgateway/execution/warehouse/names/user_objects.h"
+#include "sqlgateway/execution/warehouse/properties/table_properties.h"
+#include "sqlgateway/execution/warehouse/rows/row_conditions.h"
 #include "sqlgateway/server/worker/authorize.h"
 #include "sqlgateway/server/worker/operations/drop.h"
 #include "sqlgateway/server/worker/operations/operations.h"

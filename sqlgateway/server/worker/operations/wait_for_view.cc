@@ -4,7 +4,7 @@
 
 #include "common/base/clock.h"
 #include "common/base/try.h"
-#include "sqlgateway/execution/warehouse/table_properties.h"
+#include "sqlgateway/execution/warehouse/properties/table_properties.h"
 #include "sqlgateway/language/dialect/references.h"
 #include "sqlgateway/server/worker/operations/materialized_views.h"
 #include "sqlgateway/views/view_leases.h"

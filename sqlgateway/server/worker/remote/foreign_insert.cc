@@ -1,7 +1,7 @@
 // INSERT into a foreign table. All rows are computed first, and then written in one transaction of the other database.
 #include "common/base/try.h"
-#include "sqlgateway/execution/warehouse/foreign_tables.h"
-#include "sqlgateway/execution/warehouse/write_rows.h"
+#include "sqlgateway/execution/warehouse/files/foreign_tables.h"
+#include "sqlgateway/execution/warehouse/rows/write_rows.h"
 #include "sqlgateway/server/worker/marked_commit.h"
 #include "sqlgateway/server/worker/remote/foreign_tables.h"
 #include "sqlgateway/server/worker/remote/statements.h"

@@ -4,10 +4,10 @@
 #include <utility>
 
 #include "common/base/try.h"
-#include "sqlgateway/execution/warehouse/analysis.h"
-#include "sqlgateway/execution/warehouse/delta_properties.h"
-#include "sqlgateway/execution/warehouse/file_tables.h"
-#include "sqlgateway/execution/warehouse/foreign_tables.h"
+#include "sqlgateway/execution/warehouse/files/file_tables.h"
+#include "sqlgateway/execution/warehouse/files/foreign_tables.h"
+#include "sqlgateway/execution/warehouse/names/analysis.h"
+#include "sqlgateway/execution/warehouse/properties/delta_properties.h"
 #include "sqlgateway/server/worker/remote/statements.h"
 #include "sqlgateway/storage/files/file_options.h"
 #include "sqlgateway/storage/remote/sorted_table.h"

@@ -1,4 +1,4 @@
-// Reads the stored definition of a foreign table (warehouse/foreign_tables.h). Errors, thread: as in work.h.
+// Reads the stored definition of a foreign table (warehouse/files/foreign_tables.h). Errors, thread: as in work.h.
 #pragma once
 
 #include <optional>

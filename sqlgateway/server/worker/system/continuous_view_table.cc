@@ -4,7 +4,7 @@
 #include "common/base/clock.h"
 #include "common/base/utf8.h"
 #include "sqlgateway/execution/warehouse/engine_calls.h"
-#include "sqlgateway/execution/warehouse/user_objects.h"
+#include "sqlgateway/execution/warehouse/names/user_objects.h"
 #include "sqlgateway/server/worker/system/catalog_registry.h"
 #include "sqlgateway/views/view_leases.h"
 #include "sqlgateway/views/view_options.h"

@@ -6,7 +6,7 @@
 
 #include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/engine_calls.h"
-#include "sqlgateway/execution/warehouse/user_objects.h"
+#include "sqlgateway/execution/warehouse/names/user_objects.h"
 #include "sqlgateway/language/dialect/output_names.h"
 #include "sqlgateway/language/dialect/references.h"
 #include "sqlgateway/language/dialect/scanner.h"

@@ -7,9 +7,9 @@
 #include <utility>
 
 #include "sqlgateway/execution/warehouse/engine_calls.h"
-#include "sqlgateway/execution/warehouse/foreign_tables.h"
-#include "sqlgateway/execution/warehouse/read_versions.h"
-#include "sqlgateway/execution/warehouse/user_objects.h"
+#include "sqlgateway/execution/warehouse/files/foreign_tables.h"
+#include "sqlgateway/execution/warehouse/names/user_objects.h"
+#include "sqlgateway/execution/warehouse/transactions/read_versions.h"
 #include "sqlgateway/language/dialect/references.h"
 #include "sqlgateway/language/dialect/system_names.h"
 #include "sqlgateway/storage/tables/log_names.h"

@@ -1,5 +1,5 @@
 // The table behind pg_models.
-#include "sqlgateway/execution/warehouse/model_property.h"
+#include "sqlgateway/execution/warehouse/properties/model_property.h"
 #include "sqlgateway/server/worker/system/catalog_registry.h"
 
 namespace tusk::sql::worker {

@@ -6,7 +6,7 @@
 
 #include "common/text/ascii.h"
 #include "sqlgateway/execution/warehouse/engine_calls.h"
-#include "sqlgateway/execution/warehouse/object_oids.h"
+#include "sqlgateway/execution/warehouse/names/object_oids.h"
 #include "sqlgateway/language/dialect/writer.h"
 #include "sqlgateway/server/worker/system/built_in_objects.h"
 #include "sqlgateway/values/types/type.h"

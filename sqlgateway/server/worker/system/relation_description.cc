@@ -5,8 +5,8 @@
 
 #include "common/text/sql_template.h"
 #include "sqlgateway/execution/engine/engine.h"
-#include "sqlgateway/execution/warehouse/field_properties.h"
-#include "sqlgateway/execution/warehouse/object_oids.h"
+#include "sqlgateway/execution/warehouse/names/object_oids.h"
+#include "sqlgateway/execution/warehouse/properties/field_properties.h"
 #include "sqlgateway/language/dialect/writer.h"
 #include "sqlgateway/server/worker/system/view_columns.h"
 #include "sqlgateway/storage/tables/row_count.h"

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "sqlgateway/execution/warehouse/table_properties.h"
+#include "sqlgateway/execution/warehouse/properties/table_properties.h"
 #include "sqlgateway/storage/catalog/catalog.h"
 #include "sqlgateway/storage/tables/keys.h"
 

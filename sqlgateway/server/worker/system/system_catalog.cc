@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "sqlgateway/execution/warehouse/engine_calls.h"
-#include "sqlgateway/execution/warehouse/object_oids.h"
-#include "sqlgateway/execution/warehouse/user_objects.h"
+#include "sqlgateway/execution/warehouse/names/object_oids.h"
+#include "sqlgateway/execution/warehouse/names/user_objects.h"
 #include "sqlgateway/server/worker/settings.h"
 #include "sqlgateway/server/worker/system/built_in_objects.h"
 

@@ -15,8 +15,8 @@
 #include <string>
 #include <vector>
 
-#include "sqlgateway/execution/warehouse/name_resolver.h"
-#include "sqlgateway/execution/warehouse/object_oids.h"
+#include "sqlgateway/execution/warehouse/names/name_resolver.h"
+#include "sqlgateway/execution/warehouse/names/object_oids.h"
 #include "sqlgateway/server/worker/system/relation_description.h"
 #include "sqlgateway/values/protocol/session_state.h"
 

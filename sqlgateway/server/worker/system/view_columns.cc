@@ -2,7 +2,7 @@
 
 #include <charconv>
 
-#include "sqlgateway/execution/warehouse/file_tables.h"
+#include "sqlgateway/execution/warehouse/files/file_tables.h"
 
 namespace tusk::sql::worker {
 namespace {

@@ -9,8 +9,8 @@
 #include "common/text/ascii.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/execution/engine/functions/scalar_functions.h"
-#include "sqlgateway/execution/warehouse/commit.h"
-#include "sqlgateway/execution/warehouse/field_properties.h"
+#include "sqlgateway/execution/warehouse/properties/field_properties.h"
+#include "sqlgateway/execution/warehouse/transactions/commit.h"
 
 namespace tusk::sql::pig {
 namespace {

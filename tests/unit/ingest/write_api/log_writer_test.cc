@@ -7,7 +7,7 @@
 
 #include "common/base/random.h"
 #include "ingest/write_api/maintenance.h"
-#include "sqlgateway/execution/warehouse/row_log.h"
+#include "sqlgateway/execution/warehouse/rows/row_log.h"
 #include "tests/unit/ingest/write_api/samples.h"
 #include "tests/unit/ingest/write_api/warehouse.h"
 

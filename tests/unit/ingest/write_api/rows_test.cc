@@ -3,7 +3,7 @@
 
 #include "common/base/byte_codec.h"
 #include "ingest/write_api/retry.h"
-#include "sqlgateway/execution/warehouse/field_properties.h"
+#include "sqlgateway/execution/warehouse/properties/field_properties.h"
 #include "sqlgateway/storage/tables/checks.h"
 #include "tests/unit/common/text/encoded_samples.h"
 #include "tests/unit/ingest/write_api/samples.h"

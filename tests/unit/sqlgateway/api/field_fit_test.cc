@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "sqlgateway/execution/warehouse/field_properties.h"
+#include "sqlgateway/execution/warehouse/properties/field_properties.h"
 
 namespace tusk::sql {
 namespace {

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "sqlgateway/execution/warehouse/commit.h"
+#include "sqlgateway/execution/warehouse/transactions/commit.h"
 #include "sqlgateway/execution/warehouse/warehouse.h"
 #include "sqlgateway/language/dialect/parse.h"
 #include "sqlgateway/server/worker/typed_statement.h"

@@ -2,7 +2,7 @@
 
 #include <gmock/gmock.h>
 
-#include "sqlgateway/execution/warehouse/kafka_tables.h"
+#include "sqlgateway/execution/warehouse/files/kafka_tables.h"
 
 namespace tusk::sql::views {
 namespace {

@@ -1,7 +1,7 @@
 // The writers' use of the index that views also have.
-#include "sqlgateway/execution/warehouse/key_search.h"
+#include "sqlgateway/execution/warehouse/rows/key_search.h"
 
-#include "sqlgateway/execution/warehouse/upsert.h"
+#include "sqlgateway/execution/warehouse/rows/upsert.h"
 #include "tests/harness/fake_file_system.h"
 #include "tests/unit/sqlgateway/api/test_tables.h"
 

@@ -1,4 +1,4 @@
-#include "sqlgateway/execution/warehouse/checkpoint_format.h"
+#include "sqlgateway/execution/warehouse/files/checkpoint_format.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "sqlgateway/execution/warehouse/column_grants.h"
+#include "sqlgateway/execution/warehouse/privileges/column_grants.h"
 
 #include <gtest/gtest.h>
 

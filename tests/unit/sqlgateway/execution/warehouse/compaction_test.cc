@@ -1,4 +1,4 @@
-#include "sqlgateway/execution/warehouse/compaction.h"
+#include "sqlgateway/execution/warehouse/files/compaction.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "sqlgateway/execution/warehouse/portable_checks.h"
+#include "sqlgateway/execution/warehouse/properties/portable_checks.h"
 
 #include <gtest/gtest.h>
 

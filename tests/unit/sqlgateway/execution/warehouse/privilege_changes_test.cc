@@ -1,4 +1,4 @@
-#include "sqlgateway/execution/warehouse/privilege_changes.h"
+#include "sqlgateway/execution/warehouse/privileges/privilege_changes.h"
 
 #include <gtest/gtest.h>
 

@@ -1,12 +1,12 @@
-#include "sqlgateway/execution/warehouse/transaction.h"
+#include "sqlgateway/execution/warehouse/transactions/transaction.h"
 
 #include <gtest/gtest.h>
 
 #include <set>
 
 #include "common/base/random.h"
+#include "sqlgateway/execution/warehouse/rows/write_rows.h"
 #include "sqlgateway/execution/warehouse/warehouse.h"
-#include "sqlgateway/execution/warehouse/write_rows.h"
 #include "sqlgateway/values/protocol/sql_error.h"
 #include "tests/harness/fake_file_system.h"
 #include "tests/harness/test_seed.h"

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "sqlgateway/execution/warehouse/field_properties.h"
+#include "sqlgateway/execution/warehouse/properties/field_properties.h"
 #include "tests/harness/fake_file_system.h"
 
 namespace tusk::sql::warehouse {
