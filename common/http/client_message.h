@@ -6,12 +6,12 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
-#include "<optional>"
 #include "common/base/result.h"
 
 namespace tusk::http {
