@@ -1,4 +1,4 @@
-// The manifest of a backup: when it was taken, and the size and checksum of each of its files (docs/formats/backup.md).
+// The manifest of a backup: when it was taken, and the size and checksum of each of its files (docs/developing/formats/backup.md).
 //
 // Errors: kCorruption for a damaged manifest or file; kUnimplemented for a later format.
 // Thread: any. Checksum and Verify block on the disk.

@@ -1,4 +1,4 @@
-// Hadoop's delegation tokens (docs/formats/tokens.md).
+// Hadoop's delegation tokens (docs/developing/formats/tokens.md).
 //
 // A delegation token follows from one of Tusk's tokens, and ends with it. So it needs no table, every NameNode accepts it at once,
 // and a user who has a token can derive one without asking. A token for a proxy user can only be made with the secret.

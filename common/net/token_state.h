@@ -39,7 +39,7 @@ struct TokenState {
   bool operator==(const TokenState&) const = default;
 };
 
-// The form on disk and on the wire (docs/formats/tokens.md). Errors: kCorruption.
+// The form on disk and on the wire (docs/developing/formats/tokens.md). Errors: kCorruption.
 std::string ToText(const TokenState& state);
 Result<TokenState> ParseTokenState(std::string_view text);
 

@@ -9,7 +9,7 @@
 //  20  u32 trace        low half of the trace id that logs carry
 //
 // A frame that breaks these rules ends the connection with one log line; it never reaches a service. See
-// docs/formats/request-channel.md. Thread: pure functions.
+// docs/developing/formats/request-channel.md. Thread: pure functions.
 #pragma once
 
 #include <array>

@@ -41,7 +41,7 @@ struct SnapshotChunkRequest {   # Repeatable. Errors as above; aborted: this sna
   group @1 :Text;
   index @2 :UInt64;             # last entry in the snapshot
   term @3 :UInt64;
-  configuration @4 :Data;       # docs/formats/raft.md; empty: the sender does not know it
+  configuration @4 :Data;       # docs/developing/formats/raft.md; empty: the sender does not know it
   bytes @5 :UInt64;             # of the whole file
   offset @6 :UInt64;
   data @7 :Data;                # may be empty: asks how much is there

@@ -1,7 +1,7 @@
 // The replicated log's local half: a segmented, checksummed, group-committed log of entries (index, term, type, payload). Alone
 // it is a durable journal; with a Raft group on top it is a replica's log.
 //
-// Layout and recovery rules: docs/formats/log.md and log_format.h.
+// Layout and recovery rules: docs/developing/formats/log.md and log_format.h.
 //
 // Durability: a completion runs with ok only after one fdatasync that covers the entry. A failed write or sync ends the process;
 //             it is never retried.

@@ -1,4 +1,4 @@
-// The bytes of the log on disk, encoded and decoded without any I/O. docs/formats/log.md shows them with an example.
+// The bytes of the log on disk, encoded and decoded without any I/O. docs/developing/formats/log.md shows them with an example.
 //
 // All integers are little endian. Every checksum is CRC-32C.
 //   segment file   4 KiB header, then records, each starting at a multiple of 8; what follows the last record means nothing

@@ -2,7 +2,7 @@
 //
 // Invariants: the segments follow each other without a gap; only the last one is written; a segment exists only when everything
 //             before it is durable; entries up to durable().last are on disk.
-// Recovery:   segment_store_recovery.cc, by the rules of docs/formats/log.md.
+// Recovery:   segment_store_recovery.cc, by the rules of docs/developing/formats/log.md.
 // Thread:     any; Persist and the truncations exclude each other (`io_mutex_`), reads go on beside them. After an error from
 //             Persist or a truncation the state on disk is unknown: the owner ends the process.
 #pragma once

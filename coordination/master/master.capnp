@@ -28,7 +28,7 @@ struct MasterStatusReply {      # master_status.h explains the fields
   addresses @19 :Text;
   hasState @20 :Bool;
   lostState @21 :Text;
-  founders @22 :Data;           # docs/formats/raft.md
+  founders @22 :Data;           # docs/developing/formats/raft.md
 }
 struct MasterMemberStatus {
   id @0 :UInt64;

@@ -1,4 +1,4 @@
-// The file group/member in a master's directory: who this master is, and what its log no longer tells (docs/formats/raft.md).
+// The file group/member in a master's directory: who this master is, and what its log no longer tells (docs/developing/formats/raft.md).
 //
 // Durability: it is replaced atomically, and always before the log loses what it records.
 // Thread:     values; Load and Save block.

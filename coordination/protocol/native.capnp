@@ -1,6 +1,6 @@
 @0xa95ff64906220025;
 # The coordination service's own API, at coordination.address of any member. Numbers of the methods: native_methods.h. What is Data
-# here has the forms of docs/formats/coordination.md.
+# here has the forms of docs/developing/formats/coordination.md.
 using Cxx = import "/capnp/c++.capnp";
 $Cxx.namespace("tusk::coordination::wire");
 

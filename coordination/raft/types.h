@@ -45,7 +45,7 @@ struct Configuration {
   size_t Majority() const { return voters.size() / 2 + 1; }
   bool operator==(const Configuration&) const = default;
 };
-// As the payload of an entry of type kConfiguration (docs/formats/raft.md). Decode answers nullopt for bytes that break the
+// As the payload of an entry of type kConfiguration (docs/developing/formats/raft.md). Decode answers nullopt for bytes that break the
 // format.
 std::vector<std::byte> Encode(const Configuration& configuration);
 std::optional<Configuration> DecodeConfiguration(std::span<const std::byte> bytes);

@@ -10,6 +10,6 @@ struct BackupRequest {   # Repeatable. aborted: that snapshot has made room for 
 }
 struct BackupReply {
   index @0 :UInt64;      # last entry in the snapshot
-  bytes @1 :UInt64;      # of the whole file: docs/formats/coordination.md
+  bytes @1 :UInt64;      # of the whole file: docs/developing/formats/coordination.md
   data @2 :Data;         # from the offset on
 }

@@ -1,6 +1,6 @@
 // A snapshot of the tree as a file: blocks, each with a checksum that covers all before it, so that none can be missing.
 //
-// Format:     docs/formats/coordination.md.
+// Format:     docs/developing/formats/coordination.md.
 // Durability: Finish syncs the file, gives it its name, and syncs the folder.
 // Errors:     kCorruption for anything but a whole file.
 // Thread:     one at a time; all block.

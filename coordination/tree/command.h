@@ -1,7 +1,7 @@
 // What the log of a coordination group carries: changes of the tree and of its sessions, with all that applying them must not
 // look up: the time, who asks, random numbers.
 //
-// Format: docs/formats/coordination.md. Reading is bounded; what is read points into the bytes.
+// Format: docs/developing/formats/coordination.md. Reading is bounded; what is read points into the bytes.
 // Thread: values.
 #pragma once
 

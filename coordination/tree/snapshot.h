@@ -5,7 +5,7 @@
 //   SnapshotReader reader(empty_tree);
 //   TUSK_TRY(reader.Take(chunk));  ...  TUSK_TRY(reader.Finish());
 //
-// Format: docs/formats/coordination.md. Each chunk is read alone; what is damaged is kCorruption.
+// Format: docs/developing/formats/coordination.md. Each chunk is read alone; what is damaged is kCorruption.
 // Thread: the tree's. One writer at a time.
 #pragma once
 

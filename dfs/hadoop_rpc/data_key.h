@@ -1,4 +1,4 @@
-// The keys with which Hadoop's clients log in to DataNodes and encrypt blocks (docs/formats/tokens.md).
+// The keys with which Hadoop's clients log in to DataNodes and encrypt blocks (docs/developing/formats/tokens.md).
 //
 // A key follows from the cluster's secret and its nonce. The nonce names the login that fetched it, so that revocations apply.
 // Thread: pure functions.

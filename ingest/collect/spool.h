@@ -1,4 +1,4 @@
-// What a flow has taken from its source and the DFS does not have in a closed file, or its table, yet (docs/formats/spool.md).
+// What a flow has taken from its source and the DFS does not have in a closed file, or its table, yet (docs/developing/formats/spool.md).
 //
 // A segment is a local file with the very bytes that a file of the DFS will have. So the length of that file says how far sending has
 // come, whoever was killed, and nothing about it need be noted here. For a table that is in table_progress.h.

@@ -1,4 +1,4 @@
-// How much of a segment has been written to a table. It is stored in the file `stream` of a spool (docs/formats/spool.md).
+// How much of a segment has been written to a table. It is stored in the file `stream` of a spool (docs/developing/formats/spool.md).
 //
 // Invariants: the lines from `byte` on, without the refused ones, have the offsets from `offset` on. So the stream's number of rows says
 //             which of them it has.

@@ -110,7 +110,7 @@ class JobClient {
   virtual Status Kill(const std::string& id) = 0;  // a job, or one running attempt: its task runs again
   virtual Status SetPriority(const std::string& id, const std::string& priority) = 0;
   virtual Result<std::vector<AttemptInfo>> Attempts(const std::string& id) = 0;
-  // What the job's history says, or will say (docs/formats/job-history.md); also of one that runs.
+  // What the job's history says, or will say (docs/developing/formats/job-history.md); also of one that runs.
   virtual Result<std::string> Record(const std::string& id) = 0;
   virtual Result<std::vector<TrackerStatus>> Trackers() = 0;  // by name
 };

@@ -1,4 +1,4 @@
-// Files of records, as jobs write and read them (docs/formats/record-files.md): RecordInput<K, V> of a job has the pairs of a stream.
+// Files of records, as jobs write and read them (docs/developing/formats/record-files.md): RecordInput<K, V> of a job has the pairs of a stream.
 //
 //   counts.Map([](const auto& count) { return std::pair(count.key, count.value); }).To(TextFiles("/counts"), AsRecords{});
 //

@@ -1,5 +1,5 @@
 // What is kept of a job after its end: the job, its tasks, their attempts. Written by the JobTracker into the DFS, read by
-// `tusk job` and the job pages; the document: docs/formats/job-history.md.
+// `tusk job` and the job pages; the document: docs/developing/formats/job-history.md.
 //
 // The same values describe a job that still runs: attempts without an end, and their progress.
 // Thread: values.

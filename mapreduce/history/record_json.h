@@ -1,5 +1,5 @@
 // A job's record as text: one JSON object a line, the job first, then each task. The first line alone says how the job went, so
-// a list of jobs reads no more of each file; the format: docs/formats/job-history.md.
+// a list of jobs reads no more of each file; the format: docs/developing/formats/job-history.md.
 //
 // Fields that a reader does not know are passed over, and fields that are missing are empty: older and newer versions read each
 // other's files. Errors: kCorruption names what is wrong; kUnimplemented: a later version. Thread: pure functions.

@@ -1,7 +1,7 @@
 // Several splits that one map task reads, so that a wide shuffle has fewer and larger segments.
 //
 // A shuffle costs time for each pair of a map task and a reducer. The members of a group are mapped one after the other, each as if
-// it were a task, into one map output. To the daemons a group is an ordinary split (docs/formats/job-journal.md).
+// it were a task, into one map output. To the daemons a group is an ordinary split (docs/developing/formats/job-journal.md).
 // Errors: kCorruption. Thread: pure functions.
 #pragma once
 

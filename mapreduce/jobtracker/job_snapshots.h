@@ -1,4 +1,4 @@
-// Snapshots of the job table (docs/formats/job-journal.md).
+// Snapshots of the job table (docs/developing/formats/job-journal.md).
 //
 // A snapshot is a compacted log: the entries of the jobs that are still remembered, followed by a `started` that stands for all
 // others. It is made from the previous snapshot and the log, so the loop only has to name the jobs, however large they are, and the

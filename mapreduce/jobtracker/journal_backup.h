@@ -1,4 +1,4 @@
-// A copy of the job journal as one file (docs/formats/backup.md), and a JobTracker's directory built from it.
+// A copy of the job journal as one file (docs/developing/formats/backup.md), and a JobTracker's directory built from it.
 //
 // A job that had not ended at the time of the backup may have ended since, and its output may have been used or removed. Running
 // it again, cleaning up after it or reporting it as killed could all be wrong, so the restored JobTracker forgets it.

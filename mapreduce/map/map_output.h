@@ -1,6 +1,6 @@
 // The sorted output of a map task on the local disk: spills while it runs, in the end one output with a segment for each reducer.
 //
-// A spill is already in the final form (docs/formats/map-output.md): a map that spilled once only renames it, or has it in the
+// A spill is already in the final form (docs/developing/formats/map-output.md): a map that spilled once only renames it, or has it in the
 // process's pack. More spills are merged, at most kFanIn at a time. Values of one key are folded where the job has a combiner.
 // Durability: none; the output is complete when Finish returns.
 // Thread: one.

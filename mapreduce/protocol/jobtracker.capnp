@@ -41,7 +41,7 @@ struct SetPriorityRequest { id @0 :Text; priority @1 :Text; }   # as in JobSpec
 struct SetPriorityReply {}
 
 struct JobRecordRequest { id @0 :Text; }
-struct JobRecordReply { record @0 :Data; } # as its history will be, of a job that runs too: docs/formats/job-history.md
+struct JobRecordReply { record @0 :Data; } # as its history will be, of a job that runs too: docs/developing/formats/job-history.md
 
 struct AttemptsRequest { id @0 :Text; }
 struct AttemptsReply {

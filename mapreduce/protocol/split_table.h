@@ -1,5 +1,5 @@
 // The split table: a compact form of a large job's splits, so that a million of them fit into one message and one log entry
-// (docs/formats/job-journal.md).
+// (docs/developing/formats/job-journal.md).
 //
 // A specification carries the table as its only split, which has the stage kSplitTableStage and the table in `packed`. Programs of
 // earlier releases refuse that stage. A new field would be ignored by them, and they would take the job for one without input.

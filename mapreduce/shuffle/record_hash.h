@@ -2,7 +2,7 @@
 // segment.
 //
 // The digest of a set of records is the sum of their hashes modulo 2^64: independent of order, and changed by a record that is
-// lost, added or altered. It is part of the segment format (docs/formats/map-output.md): the function never changes.
+// lost, added or altered. It is part of the segment format (docs/developing/formats/map-output.md): the function never changes.
 // Source: the folded 64 x 64 multiplication of wyhash (Wang Yi, public domain).
 // Thread: pure functions.
 #pragma once

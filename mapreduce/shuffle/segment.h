@@ -1,4 +1,4 @@
-// Map output on disk and on the wire: docs/formats/map-output.md.
+// Map output on disk and on the wire: docs/developing/formats/map-output.md.
 //
 // A segment is what one map has for one reducer: blocks of about 128 KiB, each {crc32c, payload bytes, records, codec} and
 // records {varint key bytes, varint value bytes, key, value} in key order. The output of a map is an index, which says for each

@@ -1,5 +1,5 @@
 // The highest epoch of a JobTracker that this TaskTracker has seen. An order with a lower one comes from a leader that has been
-// replaced, and is refused. The file is described in docs/formats/job-journal.md.
+// replaced, and is refused. The file is described in docs/developing/formats/job-journal.md.
 //
 // Durability: Obey returns ok only when the epoch is on disk. The file is overwritten in place, so that this works on a full disk.
 // Thread:     tasktracker loop, but for Open and Stop, which block. The file is written on a thread of its own, because the pool

@@ -1,4 +1,4 @@
-// How far a stream is with a table, as its state has it: docs/formats/streams.md.
+// How far a stream is with a table, as its state has it: docs/developing/formats/streams.md.
 //
 // Errors: kCorruption. Thread: values.
 #pragma once

@@ -1,4 +1,4 @@
-// All that a model consists of, and its bytes (docs/formats/models.md).
+// All that a model consists of, and its bytes (docs/developing/formats/models.md).
 //
 // Errors: ReadStoredModel returns kCorruption unless every size and index is such that prediction stays within the arrays.
 // Thread: values.

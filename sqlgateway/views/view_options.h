@@ -1,4 +1,4 @@
-// What makes a materialized view a continuous one, as its table's metadata stores it. docs/formats/tables.md describes the form.
+// What makes a materialized view a continuous one, as its table's metadata stores it. docs/developing/formats/tables.md describes the form.
 //
 // Errors: SQL errors. Thread: pure functions.
 #pragma once

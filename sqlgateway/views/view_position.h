@@ -13,7 +13,7 @@
 
 namespace tusk::sql::views {
 
-// Each kind of input has its own keys, which docs/formats/tables.md lists. It is empty before the first micro-batch.
+// Each kind of input has its own keys, which docs/developing/formats/tables.md lists. It is empty before the first micro-batch.
 using InputPosition = std::map<std::string, std::string>;
 
 struct ViewPosition {

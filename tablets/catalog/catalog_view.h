@@ -17,7 +17,7 @@
 
 namespace tusk::tablets {
 
-// The znodes of the catalog (docs/formats/tablets.md). All servers follow those below kMapPath.
+// The znodes of the catalog (docs/developing/formats/tablets.md). All servers follow those below kMapPath.
 inline const std::string kCatalogPath = "/tablets", kMapPath = "/tablets/map", kTablesPath = "/tablets/map/tables",
                          kTabletsPath = "/tablets/map/tablets", kServersPath = "/tablets/map/servers",
                          kCheckpointsPath = "/tablets/checkpoints", kLogsPath = "/tablets/logs";

@@ -1,4 +1,4 @@
-// One server's reads and changes of the snapshots in the catalog (docs/formats/tablets.md).
+// One server's reads and changes of the snapshots in the catalog (docs/developing/formats/tablets.md).
 //
 // Invariants: all records of a snapshot are removed in one transaction, and its id is never used again.
 // Errors:     as in catalog.h. kNotFound means that the snapshot has been removed.

@@ -1,4 +1,4 @@
-// The key under which RocksDB stores a cell (docs/formats/tablets.md). Keys sort by row, family, qualifier, and newest first.
+// The key under which RocksDB stores a cell (docs/developing/formats/tablets.md). Keys sort by row, family, qualifier, and newest first.
 //
 // Thread: pure functions.
 #pragma once

@@ -1,5 +1,5 @@
 // The change records of one tablet. They are written in the same batch as the cells that they describe, under keys that sort by
-// commit time (docs/formats/tablets.md), so they follow the rows through splits, moves and takeovers.
+// commit time (docs/developing/formats/tablets.md), so they follow the rows through splits, moves and takeovers.
 //
 // Invariants: commit times rise, also from one owner to the next and whatever the clocks say. A page covers only times that are
 //             closed: every change up to then is applied, and the log or a checkpoint makes all later ones get a later time.

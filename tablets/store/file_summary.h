@@ -1,4 +1,4 @@
-// What a table file records about the age of its cells (docs/formats/tablets.md), so that a server can tell when rewriting it
+// What a table file records about the age of its cells (docs/developing/formats/tablets.md), so that a server can tell when rewriting it
 // frees space. It only ever causes a compaction, which decides for each cell.
 //
 // Thread: any.

@@ -1,4 +1,4 @@
-// The bytes and names of the segments of a write-ahead log (docs/formats/tablets.md).
+// The bytes and names of the segments of a write-ahead log (docs/developing/formats/tablets.md).
 //
 // A segment has no checksums of its own: the DFS verifies what it returns, and after a crash a file is a prefix of what was
 // written to it.

@@ -1,5 +1,5 @@
 // The results of changes that a client may send again. They are written in the same batch as the change, so they follow its row
-// through splits and takeovers (docs/formats/tablets.md).
+// through splits and takeovers (docs/developing/formats/tablets.md).
 //
 // Thread: pure functions.
 #pragma once

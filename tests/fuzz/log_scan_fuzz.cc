@@ -1,6 +1,6 @@
 // A segment of the log from its header to its torn or damaged end.
 //
-// Whatever lies there, the scan may only believe records that a second, simpler reading of docs/formats/log.md believes too; and
+// Whatever lies there, the scan may only believe records that a second, simpler reading of docs/developing/formats/log.md believes too; and
 // a window over a file must see what a view of the whole sees.
 #include <glog/logging.h>
 

@@ -1,4 +1,4 @@
-// Where the files of a run are stored in the DFS. docs/formats/workflow-steps.md describes them.
+// Where the files of a run are stored in the DFS. docs/developing/formats/workflow-steps.md describes them.
 //
 // Thread: pure functions.
 #pragma once

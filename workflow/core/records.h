@@ -1,4 +1,4 @@
-// Writes the records that State::Apply reads. docs/formats/workflows.md has their format.
+// Writes the records that State::Apply reads. docs/developing/formats/workflows.md has their format.
 //
 // Thread: one.
 #pragma once

@@ -1,5 +1,5 @@
 // The scheduler's replicated state. It changes only by records that a Scheduler has written, so applying them needs no clock, no
-// time zone and no front end. docs/formats/workflows.md has their format.
+// time zone and no front end. docs/developing/formats/workflows.md has their format.
 //
 // Thread: a value.
 #pragma once

@@ -1,4 +1,4 @@
-// Snapshot files of the scheduler's state (docs/formats/workflow-steps.md).
+// Snapshot files of the scheduler's state (docs/developing/formats/workflow-steps.md).
 //
 // Errors:     kCorruption names the file.
 // Durability: a snapshot is synced and renamed into place before older ones are removed.

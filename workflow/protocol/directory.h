@@ -1,4 +1,4 @@
-// The names in a scheduler's directory (docs/formats/workflow-steps.md).
+// The names in a scheduler's directory (docs/developing/formats/workflow-steps.md).
 #pragma once
 
 #include "common/metadata/directory.h"

@@ -68,7 +68,7 @@ struct ListReply { flows @0 :List(Summary); }
 struct StatusRequest { flow @0 :Text; span @1 :Span; withSources @2 :Bool; }
 struct StatusReply {
   summary @0 :Summary;
-  state @1 :Data;                 # a snapshot of a state that has only this flow: docs/formats/workflows.md
+  state @1 :Data;                 # a snapshot of a state that has only this flow: docs/developing/formats/workflows.md
   directory @2 :Text;
 }
 
@@ -93,5 +93,5 @@ struct ExportRequest { withFlows @0 :Bool; }  # administrators only
 struct ExportReply {
   clusterId @0 :UInt64;
   lastId @1 :UInt64;              # it rises with each attempt of a step
-  state @2 :Data;                 # a snapshot: docs/formats/workflows.md
+  state @2 :Data;                 # a snapshot: docs/developing/formats/workflows.md
 }

@@ -23,7 +23,7 @@ constexpr int kMaxCutAttempts = 60;
 constexpr int kAttemptsWithShortHold = 20;
 constexpr std::chrono::milliseconds kShortHold{800}, kLongHold{5000};
 
-// The session has the login of the tablets' catalog (docs/formats/tablets.md).
+// The session has the login of the tablets' catalog (docs/developing/formats/tablets.md).
 Result<std::unique_ptr<coordination::NativeClient>> ConnectToCoordinators(const Context& context) {
   coordination::NativeClient::Options options{.members = context.config.Get(coordination::kCoordinationService)};
   if (coordination::IsZooKeeper(options.members)) return InvalidArgument("coordination.service names a ZooKeeper");

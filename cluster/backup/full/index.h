@@ -1,4 +1,4 @@
-// The index of a backup: every file of the DFS with its attributes, and the packs that have its bytes (docs/formats/backup.md).
+// The index of a backup: every file of the DFS with its attributes, and the packs that have its bytes (docs/developing/formats/backup.md).
 //
 // Errors: kCorruption; kUnimplemented for a later format. Thread: values and pure functions.
 #pragma once

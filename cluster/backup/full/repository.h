@@ -1,4 +1,4 @@
-// The backups in one place (docs/formats/backup.md). A backup shares packs with the one that it is based on.
+// The backups in one place (docs/developing/formats/backup.md). A backup shares packs with the one that it is based on.
 //
 // Backups and expiry run at the same time without a lock. A backup writes its index, then checks that its base has not expired,
 // and then writes its manifest. Expiry marks a backup, then reads the indexes of all unmarked ones, and then deletes what none of

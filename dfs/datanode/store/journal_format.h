@@ -1,4 +1,4 @@
-// The bytes of a data directory's journal (docs/formats/block-files.md).
+// The bytes of a data directory's journal (docs/developing/formats/block-files.md).
 //
 // Thread: pure functions. Owner: a decoded record points into the journal's bytes.
 #pragma once

@@ -1,4 +1,4 @@
-// Where a replica lies in a DataNode's folder, and what its files are called (docs/formats/block-files.md).
+// Where a replica lies in a DataNode's folder, and what its files are called (docs/developing/formats/block-files.md).
 //
 //   identity                                        who this folder belongs to
 //   epoch                                           highest NameNode epoch obeyed
@@ -12,7 +12,7 @@
 //   rbw/blk_<id>, rbw/blk_<id>_<generation>.meta    a replica being written
 //   finalized/subdir<a>/subdir<b>/...               finished ones; a, b = bits 16..20 and 8..12 of the id
 //   recycled/spare_<n>                              data files of deleted replicas, to be overwritten by new ones
-//   packed/seg_<n>, packed/seg_<n>.open             small finished ones, packed (docs/formats/packed-segments.md)
+//   packed/seg_<n>, packed/seg_<n>.open             small finished ones, packed (docs/developing/formats/packed-segments.md)
 //
 // Thread: pure functions and constants.
 #pragma once

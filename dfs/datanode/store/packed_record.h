@@ -1,4 +1,4 @@
-// The bytes of a segment of packed replicas (docs/formats/packed-segments.md), little endian: a header, records one after another
+// The bytes of a segment of packed replicas (docs/developing/formats/packed-segments.md), little endian: a header, records one after another
 // at multiples of 8, and, once the segment is sealed, an index of its records at the end.
 //
 // A record is a header, the crc32c of each chunk, and the bytes of the block. The crc of every header begins from the segment's

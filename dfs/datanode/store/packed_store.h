@@ -1,4 +1,4 @@
-// Small replicas of one DataNode folder, packed into shared append-only segment files (docs/formats/packed-segments.md).
+// Small replicas of one DataNode folder, packed into shared append-only segment files (docs/developing/formats/packed-segments.md).
 //
 // Writers that come at the same moment share one write and one fdatasync: one of them is the leader and serves all that wait.
 // A deletion is a tombstone record. A sealed segment of which less than half counts is compacted: what counts is copied,

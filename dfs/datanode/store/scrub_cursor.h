@@ -1,4 +1,4 @@
-// How far the scrubber of a data folder has come: the file `scrub` (docs/formats/block-files.md), so that a restart does not
+// How far the scrubber of a data folder has come: the file `scrub` (docs/developing/formats/block-files.md), so that a restart does not
 // begin anew.
 //
 //    0  u32  magic "TKSC"

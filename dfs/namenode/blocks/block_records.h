@@ -1,5 +1,5 @@
 // What the block map keeps as soft state beside the namespace (state_store.h): keys and records. Byte by byte in
-// docs/formats/namespace.md.
+// docs/developing/formats/namespace.md.
 //
 //   N | be64(block)                            -> StoredBlock
 //   R | be16(node) | u8(bucket) | be64(block)  -> generation, length and storage of a finalized replica, as the node reported it

@@ -303,7 +303,7 @@ struct RestoreInodes {
   struct Entry {
     path @0 :Data;
     inode @1 :UInt64;  # 0: the next one
-    record @2 :Data;   # an Inode of docs/formats/namespace.md, of which only the kind and the plain attributes count
+    record @2 :Data;   # an Inode of docs/developing/formats/namespace.md, of which only the kind and the plain attributes count
   }
   nextInode @0 :UInt64;
   entries @1 :List(Entry);

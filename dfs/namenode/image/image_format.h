@@ -1,5 +1,5 @@
 // An fsimage: every key and value of the applied state at one index of the log, in one file. Byte by byte in
-// docs/formats/fsimage.md.
+// docs/developing/formats/fsimage.md.
 //
 //   header | block ... | trailer          all numbers little endian
 //

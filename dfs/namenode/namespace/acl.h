@@ -12,7 +12,7 @@ namespace tusk::dfs::namenode {
 
 inline constexpr size_t kMaxAclEntries = 32;  // of a scope
 
-// As it lies in the inode's record (docs/formats/namespace.md).
+// As it lies in the inode's record (docs/developing/formats/namespace.md).
 std::string EncodeAcl(const AclEntries& kept);
 AclEntries DecodeAcl(std::string_view bytes);  // CHECKs the format
 

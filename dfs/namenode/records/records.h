@@ -1,5 +1,5 @@
 // What the namespace keeps in its key-value store: keys and records, each kind with its codec in a file of its own here. Byte by
-// byte in docs/formats/namespace.md.
+// byte in docs/developing/formats/namespace.md.
 //
 //   D | be64(parent) | name                   -> Dirent
 //   I | be64(inode)                           -> Inode

@@ -1,4 +1,4 @@
-// The content of a stream's file `lineage` (docs/formats/streams.md).
+// The content of a stream's file `lineage` (docs/developing/formats/streams.md).
 //
 // Thread: pure functions.
 #pragma once

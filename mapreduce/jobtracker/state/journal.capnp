@@ -1,6 +1,6 @@
 @0xd8c9b1b4f0a36e57;
 # The JobTracker's journal: one Entry a log record (coordination/log), a flat Cap'n Proto message. Append only: fields and facts are added,
-# never renumbered. What each fact does to the state: job_table.h; the document: docs/formats/job-journal.md.
+# never renumbered. What each fact does to the state: job_table.h; the document: docs/developing/formats/job-journal.md.
 using Cxx = import "/capnp/c++.capnp";
 $Cxx.namespace("tusk::mr::jobtracker::journal");
 

@@ -1,4 +1,4 @@
-"""Keys as bytes. Equal keys must have equal bytes in every process and release, which pickle does not promise (docs/formats/streams.md)."""
+"""Keys as bytes. Equal keys must have equal bytes in every process and release, which pickle does not promise (docs/developing/formats/streams.md)."""
 
 import dataclasses
 import datetime

@@ -1,4 +1,4 @@
-// Stores a model as a Delta table with one row, which gives it privileges, versions and transactions. See docs/formats/models.md.
+// Stores a model as a Delta table with one row, which gives it privileges, versions and transactions. See docs/developing/formats/models.md.
 //
 // Errors: SQL errors. Thread: that of the context.
 #pragma once

@@ -1,6 +1,6 @@
 // What is stored with a model besides its parameters: how rows become its inputs, what it returns, and where it came from.
 //
-// The format is in docs/formats/models.md. Errors: XX001 for a text that is no definition.
+// The format is in docs/developing/formats/models.md. Errors: XX001 for a text that is no definition.
 // Thread: values and pure functions.
 #pragma once
 

@@ -1,5 +1,5 @@
 // An external table that was created in Hive's language: the options in its definition, and the files that belong to it.
-// docs/formats/tables.md describes the options.
+// docs/developing/formats/tables.md describes the options.
 //
 // Thread: any.
 #pragma once

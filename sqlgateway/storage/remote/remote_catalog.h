@@ -1,5 +1,5 @@
 // Everything that SQL statements have defined about other databases: wrappers, servers, user mappings and subscriptions. It is
-// one JSON document (docs/formats/tables.md), which contains passwords. Foreign tables are relations, and are not in it.
+// one JSON document (docs/developing/formats/tables.md), which contains passwords. Foreign tables are relations, and are not in it.
 //
 // Thread: values.
 #pragma once

@@ -1,4 +1,4 @@
-// Rows as the row log keeps them: the values of the table's columns in their order, without names or types. See docs/formats/row-log.md.
+// Rows as the row log keeps them: the values of the table's columns in their order, without names or types. See docs/developing/formats/row-log.md.
 //
 // A row that ends early was written before its last columns were added: they get their defaults.
 // Thread: values.

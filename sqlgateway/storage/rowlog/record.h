@@ -1,4 +1,4 @@
-// What a table's row log says: rows that `tusk ingest` has taken, and what has become of the streams that brought them. See docs/formats/row-log.md.
+// What a table's row log says: rows that `tusk ingest` has taken, and what has become of the streams that brought them. See docs/developing/formats/row-log.md.
 //
 // Errors: kCorruption. Thread: values.
 #pragma once

@@ -1,5 +1,5 @@
 // The keys, indexes and foreign keys of a table. They are stored as JSON in its properties, which other Delta readers ignore.
-// docs/formats/tables.md describes the format.
+// docs/developing/formats/tables.md describes the format.
 //
 // A property that is not valid is left out of the lists.
 // Thread: pure functions.

@@ -8,7 +8,7 @@
 namespace tusk::crash {
 
 // Of NameNode and DataNodes:
-Format LogFormat();          // docs/formats: segments and meta slots of coordination/log
+Format LogFormat();          // docs/developing/formats: segments and meta slots of coordination/log
 Format BlockFilesFormat();   // data and checksum files of replicas
 Format SmallBlocksFormat();  // replicas small enough to be packed
 Format StateFormat();        // LevelDB under the NameNode's applied state

@@ -1,4 +1,4 @@
-"""As much of the request channel, the data port and Cap'n Proto as it takes to name a call and to answer it (docs/formats)."""
+"""As much of the request channel, the data port and Cap'n Proto as it takes to name a call and to answer it (docs/developing/formats)."""
 import re
 import struct
 from typing import NamedTuple

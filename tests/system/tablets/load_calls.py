@@ -1,4 +1,4 @@
-"""The calls of tablets/load/bulk_load.proto, encoded as docs/formats/tablets.md describes them."""
+"""The calls of tablets/load/bulk_load.proto, encoded as docs/developing/formats/tablets.md describes them."""
 from __future__ import annotations
 
 import grpc

@@ -1,5 +1,5 @@
 // Dropped objects in the trash of the user who has dropped them. The trash changes names, so each has its former path and the
-// time in an extended attribute (docs/formats/tables.md).
+// time in an extended attribute (docs/developing/formats/tables.md).
 //
 // Errors: those of the file system. Thread: any.
 #pragma once

@@ -1,4 +1,4 @@
-// A model is a table that only CREATE MODEL changes. docs/formats/models.md describes it.
+// A model is a table that only CREATE MODEL changes. docs/developing/formats/models.md describes it.
 //
 // Thread: pure functions.
 #pragma once

@@ -1,4 +1,4 @@
-// The PostgreSQL types of a view's columns, which are stored for the system catalog (docs/formats/tables.md).
+// The PostgreSQL types of a view's columns, which are stored for the system catalog (docs/developing/formats/tables.md).
 //
 // Thread: pure functions.
 #pragma once

@@ -67,7 +67,7 @@ class Service:
         self.sql(f"CREATE MATERIALIZED VIEW {self.name} WITH (refresh = 'continuous', {RETENTION}) AS SELECT sum(id) AS id FROM {table}")
 
     def renew_token(self, seconds: int) -> None:
-        """The command issues tokens for whole days, so this follows docs/formats/tokens.md."""
+        """The command issues tokens for whole days, so this follows docs/developing/formats/tokens.md."""
         secret = bytes.fromhex((self.cluster.directory / "security/secret").read_text())
         name = f"tusk:user:{int(time.time()) + seconds}:{self.name}"
         new = self.cluster.root / f"{self.name}.new"

@@ -81,7 +81,7 @@ TEST(WriteQueue, KeepsFramesInOrderForWritesOfAnySize) {
 }
 
 TEST(WriteQueue, WritesTheExampleOfTheFormatDocument) {
-  // docs/formats/request-channel.md: a request of method 3 with one 64-bit field.
+  // docs/developing/formats/request-channel.md: a request of method 3 with one 64-bit field.
   capnp::MallocMessageBuilder message;
   const uint64_t value = 42;
   auto root = message.initRoot<capnp::AnyPointer>().initAsAnyStruct(1, 0);

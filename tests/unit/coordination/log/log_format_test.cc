@@ -26,7 +26,7 @@ const RecordHeader kExample = {.length = 5,
                                .chain_crc = 0x11223344,
                                .payload_crc = PayloadCrc(std::as_bytes(std::span("hello", 5)))};
 
-TEST(LogFormat, WritesTheRecordOfTheDocument) {  // docs/formats/log.md shows these bytes
+TEST(LogFormat, WritesTheRecordOfTheDocument) {  // docs/developing/formats/log.md shows these bytes
   std::array<std::byte, kRecordHeaderBytes> bytes;
   const uint32_t crc = EncodeRecordHeader(kExample, 0x5EED, bytes.data());
   EXPECT_EQ(Hex(bytes),

@@ -63,7 +63,7 @@ TEST(SegmentScan, JudgesEveryCombination) {
       for (const bool is_last : {false, true}) {
         for (const bool remains : {false, true}) {
           const Tail tail = JudgeTail(bad, is_last, durable, remains);
-          // The rules as written in docs/formats/log.md.
+          // The rules as written in docs/developing/formats/log.md.
           if (!is_last) {
             EXPECT_EQ(tail, Tail::kCorrupt);
           } else if (bad <= durable) {

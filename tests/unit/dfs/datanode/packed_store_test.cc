@@ -366,7 +366,7 @@ TEST_F(Packed, LosesNothingAcknowledgedInPowerCuts) {
   }
 }
 
-// docs/formats/packed-segments.md: these bytes stay readable for ever.
+// docs/developing/formats/packed-segments.md: these bytes stay readable for ever.
 TEST(PackedFormat, DecodesTheGoldenRecord) {
   std::array<std::byte, kSegmentHeaderBytes> header{};
   EncodeSegmentHeader({7, 0x1122334455667788}, header);

@@ -218,7 +218,7 @@ TEST(ScrubCursor, HasTheBytesOfTheDocument) {
   }
 }
 
-// docs/formats/block-files.md: these bytes stay readable for ever.
+// docs/developing/formats/block-files.md: these bytes stay readable for ever.
 TEST(ScrubCursorFormat, DecodesTheGoldenFile) {
   constexpr std::string_view kGolden =
       "544b534301000000080706050403020117161514131211002100000000000000"

@@ -1,4 +1,4 @@
-// The bytes of the applied state. Change one of these only together with Meta::format and docs/formats/namespace.md.
+// The bytes of the applied state. Change one of these only together with Meta::format and docs/developing/formats/namespace.md.
 #include "dfs/namenode/records/records.h"
 
 #include <gtest/gtest.h>

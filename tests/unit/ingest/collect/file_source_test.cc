@@ -329,7 +329,7 @@ TEST(FileSource, ResumesFromAPositionOfTheFirstVersion) {
   Logs logs("logs/app.log");
   logs.Append("logs/old/app.log.1.gz", Packed("one\ntwo\n"));
   logs.Append("logs/app.log", "three\n");
-  // The fields are those of docs/formats/spool.md.
+  // The fields are those of docs/developing/formats/spool.md.
   ByteWriter position;
   position.Text("files 1"), position.Text(logs.Path("logs/app.log"));
   position.Number(1), position.Number(1), position.Number(4), position.Signed(0), position.Number(4);

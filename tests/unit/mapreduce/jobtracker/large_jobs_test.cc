@@ -52,7 +52,7 @@ TEST(SplitTable, ReadsWhatItWritesAndRefusesAnyShorterTable) {
   }
 }
 
-// The bytes follow from docs/formats/job-journal.md.
+// The bytes follow from docs/developing/formats/job-journal.md.
 TEST(SplitTable, HasTheDocumentedBytes) {
   using namespace std::string_literals;
   const std::vector<Split> splits{{"/a1.gz", 0, 5, {"x", "y"}, 8}, {"/a1.gz", 5, 3, {"y"}, 8}, {"/a2.gz", 0, 8, {}, 8}};

@@ -180,7 +180,7 @@ TEST(SegmentIndex, ComesBackAndDetectsEveryFlippedBit) {
 }
 
 TEST(RecordHash, IsThatOfTheFormat) {
-  // Part of docs/formats/map-output.md: another hash cannot read old digests.
+  // Part of docs/developing/formats/map-output.md: another hash cannot read old digests.
   EXPECT_EQ(Hash64(""), Hash64(std::string_view("x", 0)));
   EXPECT_NE(Hash64("a"), Hash64(std::string_view("a\0", 2)));
   EXPECT_NE(RecordHash("ab", "c"), RecordHash("a", "bc"));
