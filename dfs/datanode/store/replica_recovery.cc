@@ -346,8 +346,19 @@ Result<Block> BlockStore::VerifyWaiting(BlockId id) {
     TUSK_ASSIGN(block, find());
     if (replicas_.at(id).verified) return block;
   }
-  TUSK_ASSIGN(auto data, disk_.Open(layout_.RbwData(id), storage::OpenMode::kRead));
-  TUSK_ASSIGN(auto meta, disk_.Open(layout_.RbwMeta(id, block.generation), storage::OpenMode::kRead));
+  // kNotFound would tell a reader or a recovery that the block was never written here, although its disk may only be away.
+  const auto open = [&](const std::string& path) -> Result<std::unique_ptr<storage::File>> {
+    auto file = disk_.Open(path, storage::OpenMode::kRead);
+    if (file.status().code() != Code::kNotFound) return file;
+    {
+      std::lock_guard lock(mutex_);
+      TUSK_ASSIGN(const Block now, find());
+      if (now.generation != block.generation) return Unavailable("block " + std::to_string(id.value()) + " has changed");
+    }
+    return Noted(IoError("a file of " + BlockName(block) + " is missing: " + file.status().message()));
+  };
+  TUSK_ASSIGN(auto data, open(layout_.RbwData(id)));
+  TUSK_ASSIGN(auto meta, open(layout_.RbwMeta(id, block.generation)));
   TUSK_ASSIGN(const CheckedLeftOver checked, CheckLeftOver(*data, *meta));
   // Its length will count as synced, but a process that was killed has left its last bytes in the page cache only.
   for (storage::File* const file : {data.get(), meta.get()}) {

@@ -174,6 +174,20 @@ TEST_F(Folders, AMissingFileAsksForALookAtTheFolder) {
   EXPECT_EQ(troubled_, std::vector<std::string>{Root(1)});
 }
 
+TEST_F(Folders, ALeftOverReplicaWhoseFilesAreMissingDoesNotPassForUnwritten) {
+  Open();
+  const Block block = MakeBlock(1, 5);
+  {
+    auto writer = folders_->Create(block, kTestChunk, BlockStore::Purpose::kWrite, 0);
+    ASSERT_TRUE(writer.ok() && Fill(**writer, Pattern(1, 1000)).ok() && (*writer)->Sync().ok());
+  }
+  Open();
+  for (size_t i = 0; i < disks_.size(); ++i) ASSERT_TRUE(disks_[i]->RemoveAll(Root(i) + "/rbw").ok());
+  EXPECT_EQ(folders_->Look(block.id).status().code(), Code::kIoError);
+  EXPECT_EQ(folders_->PrepareRecovery(MakeBlock(1, 6)).status().code(), Code::kIoError);
+  EXPECT_FALSE(troubled_.empty());
+}
+
 TEST_F(Folders, AStartGoesOnWithoutAFolderThatCannotBeUsed) {
   Open();
   for (uint64_t id = 1; id <= 6; ++id) ASSERT_TRUE(Write(*folders_, MakeBlock(id, 5), Pattern(id, 10)).ok());
