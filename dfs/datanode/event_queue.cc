@@ -80,20 +80,29 @@ void EventQueue::Failed() {
 
 void EventQueue::Supersede(std::span<const uint16_t> buckets, std::vector<BlockEvent> instead) {
   std::lock_guard lock(mutex_);
+  std::bitset<kInventoryBuckets> told;
+  for (const uint16_t bucket : buckets) {
+    if (bucket < kInventoryBuckets) told.set(bucket);
+  }
+  if (buckets.empty()) told.set();
+  std::vector<BlockEvent> repairs;
+  for (size_t i = 0; i < slots_.size(); ++i) {
+    const BlockEvent& event = slots_[i].event;
+    if (event.kind != ReplicaChange::kRepaired || slots_[i].dropped || !told[InventoryDigest::BucketOf(event.block.id)]) continue;
+    const auto latest = latest_.find(event.block.id);
+    if (latest != latest_.end() && latest->second == first_ + i) repairs.push_back(event);
+  }
   if (buckets.empty()) {
     Clear();
     overflowed_ = false;
   } else {
-    std::bitset<kInventoryBuckets> told;
-    for (const uint16_t bucket : buckets) {
-      if (bucket < kInventoryBuckets) told.set(bucket);
-    }
     for (Slot& slot : slots_) {
       if (!told[InventoryDigest::BucketOf(slot.event.block.id)]) continue;
       Drop(slot);
       latest_.erase(slot.event.block.id);
     }
   }
+  for (const BlockEvent& event : repairs) Append(event);
   for (const BlockEvent& event : instead) Append(event);
 }
 

@@ -38,7 +38,7 @@ class EventQueue {
   void Delivered();
   void Failed();
   // A snapshot for a report of these buckets (none: of all) was taken: forget their events, also those under way; tell these
-  // instead, after the report.
+  // instead, after the report. Repairs are told again too, because a report does not clear the NameNode's mark of a bad replica.
   void Supersede(std::span<const uint16_t> buckets, std::vector<BlockEvent> instead);
 
   bool overflowed() const;  // until a report of all buckets: events were dropped

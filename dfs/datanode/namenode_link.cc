@@ -24,6 +24,7 @@ TimePoint Now() { return Clock::System().Now(); }
 
 wire::BlockEventsRequest::Event::Kind WireEvent(ReplicaChange change) {
   switch (change) {
+    case ReplicaChange::kRepaired:
     case ReplicaChange::kReceived: return wire::BlockEventsRequest::Event::Kind::RECEIVED;
     case ReplicaChange::kDeleted: return wire::BlockEventsRequest::Event::Kind::DELETED;
     case ReplicaChange::kCorrupt: break;

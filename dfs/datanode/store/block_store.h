@@ -40,7 +40,7 @@ enum class ReplicaState {
   kFinalized,
   kDeleting,
 };
-enum class ReplicaChange { kReceived, kDeleted, kCorrupt };
+enum class ReplicaChange { kReceived, kDeleted, kCorrupt, kRepaired };
 
 // It has a function for each change of a replica, all under one lock.
 class BlockStore : public std::enable_shared_from_this<BlockStore> {

@@ -38,7 +38,7 @@ Status ReplicaRepair::Exclusively(const Block& block, ReplicaState state, const 
   store_.CountOut(block.id, entry);
   entry.damaged = false;
   store_.CountIn(block.id, entry);
-  store_.Changed(ReplicaChange::kReceived, block);
+  store_.Changed(ReplicaChange::kRepaired, block);
   return OkStatus();
 }
 

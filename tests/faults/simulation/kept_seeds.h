@@ -33,6 +33,8 @@ inline constexpr KeptSeed kKeptSeeds[] = {
     {40747},   // A node counted as decommissioned, although the only replica of a block was on its failed disk.
     {201608},  // An open replica counted as damaged for ever after a few failed reads, and its file could not be closed.
     {216062},  // A disk was pulled while it was being taken back, and its empty mount point took its place.
+    {311255},  // A report replaced the news of a repair, and the only intact replica was deleted as a damaged one.
+    {311738},  // A left-over replica on a disk that had just been pulled passed for one that was never written.
 };
 
 }  // namespace tusk::sim

@@ -79,6 +79,18 @@ TEST(EventQueue, AFullReportSupersedesWhatCameBeforeItsSnapshot) {
   EXPECT_EQ(queue.Take(10), (Events{Event(9, ReplicaChange::kCorrupt), Event(3)}));
 }
 
+TEST(EventQueue, AReportDoesNotSupersedeARepairThatStillHolds) {
+  for (const auto& buckets :
+       {std::vector<uint16_t>{}, {InventoryDigest::BucketOf(BlockId(1)), InventoryDigest::BucketOf(BlockId(2))}}) {
+    EventQueue queue;
+    queue.Add(Event(1, ReplicaChange::kRepaired));
+    queue.Add(Event(2, ReplicaChange::kRepaired));
+    queue.Add(Event(2, ReplicaChange::kDeleted));
+    queue.Supersede(buckets, {});
+    EXPECT_EQ(queue.Take(10), Events{Event(1, ReplicaChange::kRepaired)});
+  }
+}
+
 TEST(EventQueue, ALateAnswerToASupersededBatchDropsNothing) {
   EventQueue queue;
   queue.Add(Event(1));

@@ -34,7 +34,7 @@ TEST_F(ChunkRepair, FetchesOnlyTheDamagedChunksAndSurvivesAPowerCut) {
   folders_->ReportDamage(block_);
   ASSERT_TRUE(Repair(block_, ReplicaState::kFinalized).ok());
   EXPECT_EQ(fetched_, (std::vector<uint64_t>{kTestChunk, 5 * kTestChunk}));
-  EXPECT_EQ(events_.back(), (BlockEvent{ReplicaChange::kReceived, block_}));
+  EXPECT_EQ(events_.back(), (BlockEvent{ReplicaChange::kRepaired, block_}));
   EXPECT_TRUE(folders_->Damaged().empty());
   disks_[0]->PowerCutLosingAll();
   Open();
