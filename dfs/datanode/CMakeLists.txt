@@ -1,7 +1,7 @@
 # Functions of these get another body in tests/faults/simulation, which plants bugs. The linker can do that where the callers are in another object: those of
 # the second batch are called by the first.
 tusk_batches(made dfs_datanode_planted SOURCES store/block_store.cc store/replica_recovery.cc store/replica_writer.cc)
-tusk_batches(called dfs_datanode_planted_below SOURCES store/meta_file.cc store/startup_scan.cc)
+tusk_batches(called dfs_datanode_planted_below SOURCES store/meta_file.cc store/startup_scan.cc store/sync_markers.cc)
 # tests/faults/simulation links a copy of this batch, with planted bugs, in its place.
 set(failover_sources namenode_link.cc store/folder_identity.cc store/node_identity.cc)
 tusk_batches(failover dfs_datanode_failover SOURCES ${failover_sources})

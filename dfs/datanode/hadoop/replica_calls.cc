@@ -21,7 +21,10 @@ Result<uint64_t> VisibleLength(PipelineContext& context, const std::string& enco
   if (!hadoop::ParseWhole(encoded, request)) return InvalidArgument("the request of getReplicaVisibleLength cannot be read");
   const Block block = hadoop::FromProto(request.block());
   if (!token.empty()) TUSK_TRY(context.keys.Check(token, block.id, kReadAccess));
-  TUSK_ASSIGN(const auto replica, LookForReader(context, block.id));
+  const auto found = LookForReader(context, block.id);
+  // If no node has the replica, the client takes the block for empty, even if the NameNode has told it of bytes.
+  if (found.status().code() == Code::kNotFound && block.length > 0) return Corruption(found.status().message());
+  TUSK_ASSIGN(const auto replica, found);
   // Hadoop's client believes the first answer.
   if (replica.integrity != ReplicaIntegrity::kSound) {
     return Unavailable(BlockName(block) + " ends in a torn write or in damage; recover the file's lease to learn its length");

@@ -8,6 +8,7 @@
 #include "common/base/try.h"
 #include "dfs/datanode/store/meta_file.h"
 #include "dfs/datanode/store/startup_scan.h"
+#include "dfs/datanode/store/sync_markers.h"
 #include "dfs/datanode/store/writeback.h"
 
 namespace tusk::dfs::datanode {
@@ -313,6 +314,7 @@ Status BlockStore::RemoveFiles(const Block& block, bool finalized) {
     }));
     if (kept) return OkStatus();
   }
+  if (!finalized) TUSK_TRY(RemoveSyncMarkers(disk_, layout_, block));
   // The data first: a checksum file alone is a leftover that the next start removes.
   TUSK_TRY(storage::RemoveIfThere(disk_, data));
   return storage::RemoveIfThere(disk_, meta);

@@ -34,7 +34,7 @@ Status Journal::WriteNewSalt() {
   // Old records hold users' bytes, which must not be able to pose as a record.
   std::random_device random;
   salt_ = uint64_t{1} << 63 | uint64_t{random()} << 32 | random();
-  const std::string header = EncodeJournalHeader(salt_);
+  const std::string header = EncodeJournalHeader(salt_, bytes_);
   TUSK_TRY(file_->WriteAt(0, std::as_bytes(std::span(header))));
   return file_->Sync();
 }

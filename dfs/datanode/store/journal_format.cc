@@ -12,6 +12,8 @@ namespace {
 
 constexpr std::string_view kJournalMagic = "TKJ1";
 constexpr size_t kLongestJournalHeader = 19;
+// The file's size and its checksum stand here, where earlier releases have zeros.
+constexpr size_t kJournalSizeOffset = 64;
 // Another salt differs in nearly all of its ten bytes.
 constexpr size_t kDamagedSaltBytes = 2;
 // This bounds the work for bytes that have the salt everywhere.
@@ -92,12 +94,19 @@ JournalContents ReadJournalRecords(std::string_view bytes, uint64_t salt) {
 
 }  // namespace
 
-std::string EncodeJournalHeader(uint64_t salt) {
+std::string EncodeJournalHeader(uint64_t salt, uint64_t file_bytes) {
   ByteWriter out;
   out.Bytes(kJournalMagic);
   out.Number(salt);
   out.Number(JournalCrc(out.view()));
-  return out.Take().append(kJournalHeaderBytes - out.view().size(), '\0');
+  ByteWriter size;
+  size.Number(file_bytes);
+  size.Number(JournalCrc(size.view()));
+  std::string header(out.view());
+  header.resize(kJournalSizeOffset);
+  header += size.view();
+  header.resize(kJournalHeaderBytes);
+  return header;
 }
 
 void AppendJournalRecord(const JournalRecord& record, uint64_t salt, std::string* out) {
@@ -107,6 +116,14 @@ void AppendJournalRecord(const JournalRecord& record, uint64_t salt, std::string
   bytes.Text(record.data);
   bytes.Number(JournalCrc(bytes.view()));
   out->append(bytes.view());
+}
+
+bool IsJournalCutOff(std::string_view bytes) {
+  if (bytes.size() < kJournalHeaderBytes || bytes.find_first_not_of('\0') == std::string_view::npos) return true;
+  bytes.remove_prefix(kJournalSizeOffset);
+  ByteReader in(bytes);
+  const uint64_t file_bytes = in.Number();
+  return ReadJournalCrc(bytes, in) && kJournalSizeOffset + bytes.size() < file_bytes;
 }
 
 Result<JournalContents> DecodeJournal(std::string_view bytes) {

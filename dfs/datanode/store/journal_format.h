@@ -24,7 +24,7 @@ struct JournalRecord {
 };
 
 // A record counts only under the salt that it was written with, so a new salt empties the journal.
-std::string EncodeJournalHeader(uint64_t salt);
+std::string EncodeJournalHeader(uint64_t salt, uint64_t file_bytes = 0);
 void AppendJournalRecord(const JournalRecord& record, uint64_t salt, std::string* out);
 
 struct JournalContents {
@@ -40,6 +40,8 @@ struct JournalContents {
   Loss loss = Loss::kNone;
 };
 
+// Whether the file is blank, or shorter than its header says.
+bool IsJournalCutOff(std::string_view bytes);
 // Finds the valid records, also after a gap, and corrects one wrong byte of the header. Errors: kUnimplemented for a newer version.
 Result<JournalContents> DecodeJournal(std::string_view bytes);
 

@@ -10,6 +10,7 @@
 #include "dfs/datanode/store/journal.h"
 #include "dfs/datanode/store/little_endian.h"
 #include "dfs/datanode/store/meta_file.h"
+#include "dfs/datanode/store/sync_markers.h"
 
 namespace tusk::dfs::datanode {
 namespace {
@@ -95,11 +96,39 @@ Status NoteLossInReplicas(storage::Disk& disk, const Layout& layout, const Journ
   return OkStatus();
 }
 
+Status NoteLostJournal(storage::Disk& disk, const Layout& layout, const SyncMarkerName& marker) {
+  const auto meta = disk.Open(layout.RbwMeta(marker.id, marker.generation), storage::OpenMode::kReadWrite);
+  if (meta.status().code() == Code::kNotFound) return OkStatus();
+  TUSK_TRY(meta.status());
+  Result<MetaHeader> header = ReadMetaHeader(**meta);
+  if (header.status().code() != Code::kCorruption) TUSK_TRY(header.status());
+  if (!header.ok() || header->length != kUnfinishedLength) return OkStatus();
+  fault::Reached<"a journal is missing or cut off">();
+  LOG(ERROR) << layout.Journal() << " is missing or cut off, so the replica of block " << marker.id << " may lack synced bytes";
+  header->mark.synced_bytes = kUnknownSyncedBytes;
+  TUSK_TRY(WriteMetaHeader(**meta, *header));
+  return (*meta)->Sync();
+}
+
+// The markers must be gone before the journal is.
+Status RemoveJournalMarkers(storage::Disk& disk, const Layout& layout, bool is_journal_lost) {
+  const auto files = disk.List(layout.Rbw());
+  if (files.status().code() == Code::kNotFound) return OkStatus();
+  TUSK_TRY(files.status());
+  for (const storage::FileInfo& file : *files) {
+    const auto marker = ParseSyncMarkerName(file.name);
+    if (!marker || marker->kind != SyncMarker::kJournaled) continue;
+    if (is_journal_lost) TUSK_TRY(NoteLostJournal(disk, layout, *marker));
+    TUSK_TRY(disk.Remove(SyncMarkerPath(layout, *marker)));
+  }
+  return disk.SyncDirectory(layout.Rbw());
+}
+
 }  // namespace
 
 Status ReplayJournal(storage::Disk& disk, const Layout& layout) {
   const Result<std::string> bytes = storage::ReadFile(disk, layout.Journal());
-  if (bytes.status().code() == Code::kNotFound) return OkStatus();
+  if (bytes.status().code() == Code::kNotFound) return RemoveJournalMarkers(disk, layout, /*is_journal_lost=*/true);
   TUSK_TRY(bytes.status());
   const Result<JournalContents> journal = DecodeJournal(*bytes);
   if (!journal.ok()) return journal.status().WithContext("cannot replay " + layout.Journal());
@@ -114,6 +143,7 @@ Status ReplayJournal(storage::Disk& disk, const Layout& layout) {
     if (replayed.code() != Code::kNotFound) TUSK_TRY(replayed);
   }
   if (journal->loss != JournalContents::Loss::kNone) TUSK_TRY(NoteLossInReplicas(disk, layout, *journal));
+  TUSK_TRY(RemoveJournalMarkers(disk, layout, IsJournalCutOff(*bytes)));
   TUSK_TRY(disk.Remove(layout.Journal()));
   return disk.SyncDirectory(layout.root());
 }

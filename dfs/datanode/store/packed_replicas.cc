@@ -15,6 +15,7 @@
 #include "dfs/datanode/store/chunk_checksums.h"
 #include "dfs/datanode/store/little_endian.h"
 #include "dfs/datanode/store/meta_file.h"
+#include "dfs/datanode/store/sync_markers.h"
 
 namespace tusk::dfs::datanode {
 Status BlockStore::LoadPacked() {
@@ -151,6 +152,7 @@ Status BlockStore::InvalidatePacked(std::span<const Block> blocks) {
 }
 
 void BlockStore::RemoveRbwFiles(const Block& block) {
+  if (Status removed = RemoveSyncMarkers(disk_, layout_, block); !removed.ok()) LOG(WARNING) << removed.message();
   for (const std::string& path : {layout_.RbwData(block.id), layout_.RbwMeta(block.id, block.generation)}) {
     if (Status removed = storage::RemoveIfThere(disk_, path); !removed.ok()) LOG(WARNING) << removed.message();
   }

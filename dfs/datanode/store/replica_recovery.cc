@@ -19,6 +19,7 @@
 #include "dfs/datanode/store/little_endian.h"
 #include "dfs/datanode/store/meta_file.h"
 #include "dfs/datanode/store/replica_check.h"
+#include "dfs/datanode/store/sync_markers.h"
 
 namespace tusk::dfs::datanode {
 
@@ -169,6 +170,8 @@ Status BlockStore::RaiseGeneration(OpenReplica& replica, Generation generation) 
   const BlockId id = replica.block.id;
   if (replica.block.generation == generation) return OkStatus();
   TUSK_TRY(disk_.Rename(layout_.RbwMeta(id, replica.block.generation), layout_.RbwMeta(id, generation)));
+  // A marker that keeps the old one only stops protecting the replica.
+  static_cast<void>(Noted(RenameSyncMarkers(disk_, layout_, replica.block, generation)));
   replica.block.generation = generation;
   // From here on the NameNode takes older generations for garbage: after a power cut the new name must be there, or bytes that
   // were synced under the old one would be thrown away.

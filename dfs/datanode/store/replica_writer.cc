@@ -181,9 +181,20 @@ Status ReplicaWriter::Sync() {
   ++replica_->syncs;
   const uint64_t length = replica_->block.length;
   TUSK_TRY(StoreSyncMark());
+  if (length > 0) TUSK_TRY(Mark(SyncMarker::kSynced));
+  if (*is_journaled && length > replica_->synced) TUSK_TRY(Mark(SyncMarker::kJournaled));
   replica_->synced = length;
   replica_->guarded_chunk.reset();
   if (length % replica_->chunk_bytes != 0) replica_->guarded_chunk = length / replica_->chunk_bytes;
+  return OkStatus();
+}
+
+Status ReplicaWriter::Mark(SyncMarker kind) {
+  bool& is_marked = kind == SyncMarker::kSynced ? replica_->is_marked_synced : replica_->is_marked_journaled;
+  if (is_marked) return OkStatus();
+  TUSK_TRY(store_.Noted(MakeSyncMarker(store_.disk_, store_.layout_, replica_->block, kind)));
+  TUSK_TRY(Synced(store_.folder_sync_.Sync(store_.layout_.Rbw())));
+  is_marked = true;
   return OkStatus();
 }
 
@@ -228,6 +239,8 @@ Result<uint64_t> ReplicaWriter::FinalizeFiles(bool durable) {
       store_.disk_.Rename(layout.RbwMeta(block.id, block.generation), layout.FinalizedMeta(block.id, block.generation))));
   TUSK_TRY(store_.Noted(store_.disk_.Rename(layout.RbwData(block.id), layout.FinalizedData(block.id))));
   if (durable) TUSK_TRY(Synced(store_.folder_sync_.Sync(layout.FinalizedFolder(block.id))));
+  // A start removes those that stay.
+  if (replica.name_synced) static_cast<void>(store_.Noted(RemoveSyncMarkers(store_.disk_, layout, block)));
   return block.length + MetaFileBytes(block.length, replica.chunk_bytes);
 }
 

@@ -19,6 +19,7 @@
 
 #include "common/storage/disk.h"
 #include "dfs/datanode/store/space_ledger.h"
+#include "dfs/datanode/store/sync_markers.h"
 #include "dfs/protocol/types.h"
 
 namespace tusk::dfs::datanode {
@@ -40,6 +41,7 @@ struct OpenReplica {
   bool failed = false;              // a write failed: only a recovery may go on
   bool closed = false;              // finalized or deleted: look the replica up again
   bool name_synced = false;
+  bool is_marked_synced = false, is_marked_journaled = false;
   bool is_damaged = false;  // It is finalized with its bad chunks, for a repair, and never packed.
   uint64_t syncs = 0;       // by this writer
   // The length at the last sync. It is read without the mutex.
@@ -108,6 +110,7 @@ class ReplicaWriter {
   Status CheckOwner() const;  // with the replica's mutex held
   Status Synced(Status status) const;
   Status SyncFiles();
+  Status Mark(SyncMarker kind);
   Result<bool> SyncThroughJournal();             // false: the journal does not take it
   Result<uint64_t> FinalizeFiles(bool durable);  // bytes it takes on the disk
   Result<uint64_t> FinalizePacked(bool durable);

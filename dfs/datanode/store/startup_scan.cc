@@ -10,10 +10,14 @@
 #include "common/base/try.h"
 #include "common/fault/rare_branch.h"
 #include "dfs/datanode/store/meta_file.h"
+#include "dfs/datanode/store/sync_markers.h"
 #include "dfs/protocol/settings.h"
 
 namespace tusk::dfs::datanode {
 namespace {
+
+// Any valid size does for a checksum file without checksums.
+constexpr uint32_t kLostChunkBytes = 512;
 
 struct Files {
   std::optional<uint64_t> data_bytes;
@@ -32,6 +36,7 @@ class Scan {
     TUSK_TRY(ListFinalized());
     TUSK_TRY(CompleteFinalizations());
     TUSK_TRY(RemoveSuperseded());
+    for (const SyncMarkerName& marker : markers_) TUSK_TRY(TakeMarker(marker));
     for (auto& [id, files] : finalized_) TUSK_TRY(TakeFinalized(id, files));
     for (auto& [id, files] : rbw_) TUSK_TRY(TakeWaiting(id, files));
     return std::move(found_);
@@ -41,6 +46,10 @@ class Scan {
   Status List(const std::string& path, Folder* folder) {
     TUSK_ASSIGN(const auto entries, disk_.List(path));
     for (const auto& entry : entries) {
+      if (const auto marker = folder == &rbw_ ? ParseSyncMarkerName(entry.name) : std::nullopt) {
+        markers_.push_back(*marker);
+        continue;
+      }
       const auto name = ParseReplicaFileName(entry.name);
       if (entry.is_directory || !name) {
         LOG(WARNING) << "ignoring " << path << "/" << entry.name << ": not a file of a replica";
@@ -186,6 +195,27 @@ class Scan {
     return OkStatus();
   }
 
+  // Gives a synced replica the files that it has lost, so that it counts as damaged and not as never written.
+  Status TakeMarker(const SyncMarkerName& marker) {
+    Files& files = rbw_[marker.id];
+    const bool is_of_other_generation = !files.metas.empty() && files.metas.front().first != marker.generation;
+    if (marker.kind != SyncMarker::kSynced || finalized_[marker.id].data_bytes || is_of_other_generation)
+      return storage::RemoveIfThere(disk_, SyncMarkerPath(layout_, marker));
+    const std::string meta_path = layout_.RbwMeta(marker.id, marker.generation);
+    TUSK_ASSIGN(const bool has_header, files.metas.empty() ? Result<bool>(false) : IsHeaderWritten(meta_path));
+    if (has_header && files.data_bytes) return OkStatus();
+    fault::Reached<"a synced replica has lost a file">();
+    LOG(ERROR) << "the replica of block " << marker.id << " in " << layout_.Rbw() << " was synced, and has lost a file";
+    TUSK_ASSIGN(const auto meta, disk_.Open(meta_path, storage::OpenMode::kTruncate));
+    TUSK_TRY(WriteMetaHeader(*meta, {marker.id, kUnfinishedLength, kLostChunkBytes, {kUnknownSyncedBytes}}));
+    TUSK_TRY(meta->Sync());
+    if (files.metas.empty()) files.metas.emplace_back();
+    files.metas.front() = {marker.generation, kMetaHeaderBytes};
+    if (files.data_bytes) return OkStatus();
+    files.data_bytes = 0;
+    return disk_.Open(layout_.RbwData(marker.id), storage::OpenMode::kTruncate).status();
+  }
+
   Status TakeWaiting(BlockId id, Files& files) {
     const bool superseded = finalized_[id].data_bytes && !finalized_[id].metas.empty();
     size_t kept = files.metas.size();
@@ -218,6 +248,7 @@ class Scan {
   storage::Disk& disk_;
   const Layout& layout_;
   Folder rbw_, finalized_;
+  std::vector<SyncMarkerName> markers_;
   std::vector<FoundReplica> found_;
 };
 

@@ -25,6 +25,18 @@ void FlipBit(int node, const std::string& path, uint64_t offset, Random& random)
   MachineDisk::Of(node).disk().CorruptByte(path, offset, static_cast<std::byte>(1u << random.Below(8)));
 }
 
+// At length 0, the file may lose its name too.
+void LoseEndOfFile(int node, const std::string& path, uint64_t length, Random& random) {
+  storage::Disk& disk = MachineDisk::Of(node).disk();
+  const auto file = disk.Open(path, storage::OpenMode::kReadWrite);
+  if (!file.ok()) return;  // An earlier strike has removed it.
+  const bool is_removed = length == 0 && random.OneIn(2);
+  LOG(INFO) << "simulation: " << path << " of node " << node
+            << (is_removed ? " is removed" : " is cut at " + std::to_string(length));
+  CHECK((*file)->Truncate(length).ok() && (*file)->Sync().ok());
+  if (is_removed) CHECK(disk.Remove(path).ok() && disk.SyncDirectory(storage::ParentPath(path)).ok());
+}
+
 template <class Map>
 const auto& AnyOf(const Map& map, Random& random) {
   return *std::next(map.begin(), static_cast<long>(random.Below(map.size())));
@@ -90,6 +102,11 @@ void BitRot::StrikeUnfinished(Random& random) const {
   if (may_hit_journal) std::ranges::copy(PlacesInJournals(victim_, plan_), std::back_inserter(places));
   if (places.empty()) return;
   const Place& place = AnyOf(places, random);
+  if (random.OneIn(5)) {
+    // A replica that is cut behind its sync mark looks like one that was never longer.
+    const bool keeps_some = place.path.ends_with("/journal") && random.OneIn(2);
+    return LoseEndOfFile(victim_, place.path, keeps_some ? place.begin + random.Below(place.size()) : 0, random);
+  }
   const uint64_t begin = place.begin + random.Below(place.size());
   const uint64_t end = std::min(place.end, begin + (random.OneIn(4) ? 1 + random.Below(512) : 1));
   for (uint64_t at = begin; at < end; ++at) FlipBit(victim_, place.path, at, random);

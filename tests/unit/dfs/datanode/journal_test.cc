@@ -51,6 +51,42 @@ class JournaledReplicas : public StoreFixture {
   }
 };
 
+TEST_F(JournaledReplicas, CountAsDamagedIfAFileOrTheJournalIsLost) {
+  const Layout layout(kTestRoot);
+  const Block block = MakeBlock(1, 2);
+  for (const std::string& path : {layout.RbwData(block.id), layout.RbwMeta(block.id, block.generation), layout.Journal()}) {
+    for (const int left : {-1, 0, 4100}) {
+      if (left > 0 && path != layout.Journal()) continue;
+      SCOPED_TRACE(path + " keeps " + std::to_string(left));
+      storage::MemoryDisk disk;
+      Random random(1);
+      Open(disk);
+      Log log{block, Create(MakeBlock(1, 1))};
+      for (int sync = 0; sync < 8; ++sync) Extend(log, random, 700, true);
+      log.writer = store_->Recover(block, Generation(1), log.data.size(), 0).value();
+      for (int sync = 0; sync < 8; ++sync) Extend(log, random, 700, true);
+      log.writer.reset();
+      store_.reset();
+      if (path != layout.Journal()) {
+        ASSERT_TRUE(disk.Open(layout.Journal(), storage::OpenMode::kRead).ok());
+        Open(disk);
+        store_.reset();
+      }
+      ASSERT_TRUE((left < 0 ? disk.Remove(path) : (*disk.Open(path, storage::OpenMode::kReadWrite))->Truncate(left)).ok());
+      for (int start = 0; start < 2; ++start) {
+        Open(disk);
+        const auto found = store_->Look(block.id);
+        ASSERT_TRUE(found.ok()) << found.status();
+        EXPECT_EQ(found->integrity, ReplicaIntegrity::kDamaged);
+        EXPECT_EQ(found->generation, block.generation);
+      }
+      ASSERT_TRUE(store_->Invalidate(block).ok());
+      EXPECT_TRUE(disk.List(layout.Rbw())->empty());
+      store_.reset();
+    }
+  }
+}
+
 TEST_F(JournaledReplicas, KeepWhatWasAcknowledged) {
   for (uint64_t seed = 1; seed <= sanitizers::StressCount(400) && !HasFailure(); ++seed) {
     SCOPED_TRACE("seed " + std::to_string(seed));
