@@ -86,7 +86,7 @@ ReplicaSurvey SurveyReplicas(const ClientContext& context, const LocatedFile& fi
   const bool is_any_absent = answers < std::max<size_t>(block.locations.size(), file.status.replication);
   if (!ProvenLength(left_over, is_any_absent)) survey.left_over.reset();
   survey.is_unwritten = block.block.length == 0 && without_replica > 0 && without_replica == block.locations.size();
-  if (block.locations.empty()) survey.findings = "no DataNode that holds it is alive";
+  if (block.locations.empty()) survey.findings = "no live DataNode has an intact replica of it";
   return survey;
 }
 

@@ -191,6 +191,7 @@ Status BlockRecovery::Run(const RecoveryOrder& order) {
   LOG(INFO) << "recovery " << order.new_generation << " of block " << order.block.id << ": " << decision.reason;
   if (decision.step == RecoveryDecision::Step::kWait) return Unavailable(decision.reason);
   RecoveryResult result{{order.block.id, order.new_generation, 0}, order.block.generation, {}};
+  if (decision.step == RecoveryDecision::Step::kGiveUp) result.block.length = decision.length;
   if (decision.step == RecoveryDecision::Step::kCommit) {
     result.block.length = decision.length;
     Status last;

@@ -56,6 +56,13 @@ RecoveryDecision DecideAmongReplicas(const RecoveryQuestion& question) {
   const auto is_valid = [&](const RecoveryAnswer& answer) { return IsValidReplica(answer, question.block); };
   std::copy_if(question.answers.begin(), question.answers.end(), std::back_inserter(valid), is_valid);
   if (valid.empty()) {
+    if (question.is_forced && !away && question.block.length > 0 && !question.truncate_to) {
+      decision.step = RecoveryDecision::Step::kGiveUp;
+      decision.length = question.block.length;
+      decision.reason =
+          "no replica has the " + std::to_string(decision.length) + " bytes of the block, which is given up by force";
+      return decision;
+    }
     if ((away && !question.is_forced) || question.block.length > 0) {
       decision.reason = away ? "no node that answers has a valid replica, and one that may have it does not answer"
                              : "no node has a replica with the " + std::to_string(question.block.length) + " bytes of the block";

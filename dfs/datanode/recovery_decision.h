@@ -13,6 +13,7 @@
 //
 // A finished replica with bad chunks counts only if the others decide nothing and no node is away, or the recovery is forced.
 // In all other cases recovery waits, unless an operator forces it to take the longest valid replica, or none.
+// If it is forced, and all nodes say that they lack known bytes, the block is given up: it keeps its length, and has no replica.
 // A length of 0 drops the block, unless only replicas of former processes say so while a node is away that is not given up yet.
 // To truncate, every valid replica that is long enough is cut.
 // Thread: pure function.
@@ -45,9 +46,9 @@ struct RecoveryQuestion {
 };
 
 struct RecoveryDecision {
-  enum class Step { kCommit, kDrop, kWait };
+  enum class Step { kCommit, kDrop, kWait, kGiveUp };
   Step step = Step::kWait;
-  uint64_t length = 0;               // kCommit
+  uint64_t length = 0;               // kCommit and kGiveUp
   std::vector<size_t> participants;  // kCommit: indices of the answers whose replicas are cut to it
   std::string reason;
 };

@@ -36,7 +36,13 @@ Status CloseAbandonedFile(RemoteFileSystem& fs, const std::string& path, uint32_
   TUSK_ASSIGN(const bool was_forced, AskUntilClosed(retries, [&] { return fs.ForceRecovery(path); }));
   if (!was_forced) return FailedPrecondition(still_open + "; ask again, and see the NameNode's log");
   TUSK_ASSIGN(const FileStatus file, fs.Stat(path));
-  std::cout << "recovery was forced: " << path << " keeps its first " << file.length << " bytes, and any after them are lost\n";
+  TUSK_ASSIGN(const LocatedFile located, fs.Locate(path, file.length - std::min<uint64_t>(file.length, 1), 1));
+  const std::vector<LocatedBlock>& end = located.blocks;
+  const bool is_end_lost = !end.empty() && end.back().locations.empty();
+  std::cout << "recovery was forced: " << path << " keeps its first " << (is_end_lost ? end.back().offset : file.length)
+            << " bytes, and any after them are lost\n";
+  if (is_end_lost)
+    std::cout << "reads of them fail; cut them off with `tusk dfs -truncate " << end.back().offset << " " << path << "`\n";
   return OkStatus();
 }
 

@@ -56,6 +56,16 @@ TEST(RecoveryDecision, ADoubtfulReplicaNeedsAnotherOneOrAllAnswers) {
   EXPECT_EQ(Decide({Doubtful(100), Is(Kind::kNone)}).length, 100u);
 }
 
+TEST(RecoveryDecision, ForceGivesUpABlockOnlyIfEveryNodeLacksItsKnownBytes) {
+  const auto force = [](std::vector<RecoveryAnswer> answers) {
+    return DecideRecovery({{BlockId(1), Generation(10), 100}, {}, std::move(answers), false, true});
+  };
+  const RecoveryDecision decision = force({Damaged(Kind::kFormerProcess, 70), Is(Kind::kNone)});
+  EXPECT_EQ(decision.step, Step::kGiveUp);
+  EXPECT_EQ(decision.length, 100u);
+  EXPECT_EQ(force({Damaged(Kind::kFormerProcess, 70), Is(Kind::kAway)}).step, Step::kWait);
+}
+
 TEST(RecoveryDecision, ARunningReplicaWithWrongBytesDoesNotDisplaceIntactOnes) {
   const RecoveryAnswer damaged = Damaged(Kind::kBeingWritten, 300);
   EXPECT_EQ(Decide({damaged, Is(Kind::kAway)}).step, Step::kWait);
