@@ -90,6 +90,7 @@ struct AppendRequest {
   # unavailable (the last block has no live replica now).
   caller @0 :Types.CallerId;
   path @1 :Text;
+  alignedOnly @2 :Bool;  # the last block goes on only if it begins at a multiple of the block size
 }
 struct AppendReply {
   status @0 :Types.FileStatus;

@@ -77,6 +77,8 @@ Task<Status> Append(Call& call, const proto::AppendRequest& request, proto::Appe
   call.ActAs(request.client_name());
   auto append = call.BeginOnce(kAppend);
   append.setPath(call.Path(request.src()));
+  // Java's writer derives the room in the last block from the file's length.
+  append.setAlignedOnly(true);
   const Status opened = co_await call.Run();
   if (!opened.ok()) co_return opened.code() == Code::kIsADirectory ? AlreadyExists(opened.message()) : opened;
   const auto reply = call.Reply(kAppend);

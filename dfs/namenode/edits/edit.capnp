@@ -246,6 +246,7 @@ struct Append {
   path @0 :Data;
   last @1 :Block;            # the last block when it is not full, as it was when its nodes were looked up: the entry fails if it has changed since
   nodes @2 :List(UInt64);    # that have a live replica of it
+  alignedOnly @3 :Bool;      # as in AppendRequest
 }
 
 struct Truncate {

@@ -18,7 +18,8 @@
 
 namespace tusk::dfs::namenode {
 
-// Releases up to 0.2.0 have the level 0. This one has added `inherits` and `umask` to Publish and RenameAll.
+// Releases up to 0.2.0 have the level 0. This one has added `inherits` and `umask` to Publish and RenameAll,
+// and `alignedOnly` to Append.
 inline constexpr uint16_t kInheritanceLevel = 1;
 inline constexpr uint16_t kEditLevel = kInheritanceLevel;
 

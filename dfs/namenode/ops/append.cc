@@ -3,6 +3,7 @@
 // nothing.
 #include "dfs/namenode/file_recovery.h"
 #include "dfs/namenode/namespace/history.h"
+#include "dfs/namenode/ops/inherit.h"
 #include "dfs/namenode/ops/operation.h"
 #include "dfs/protocol/convert.h"
 #include "dfs/protocol/path.h"
@@ -11,7 +12,8 @@ namespace tusk::dfs::namenode {
 namespace {
 
 // Whether the last block goes on. What a snapshot has of it stays as it is: then the next one begins.
-bool HasRoom(const History& history, const OpenFile& file) {
+bool HasRoom(const History& history, const OpenFile& file, bool aligned_only) {
+  if (aligned_only && file.last && (file.inode.length - file.last->length) % file.inode.block_size != 0) return false;
   return file.last && file.last->length < file.inode.block_size && file.last->excess == 0 &&
          !history.NeedsBlock(file.id, file.inode, *file.last);
 }
@@ -23,7 +25,7 @@ Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::APPEN
   const std::string_view path = BytesOf(edit.getPath());
   TUSK_ASSIGN(OpenFile file, FindClosedFile(tx, context.who, path, {.target = kWrite}, "append to"));
   answer.offset = file.inode.length;
-  if (HasRoom(History(tx), file)) {
+  if (HasRoom(History(tx), file, edit.getAlignedOnly())) {
     const Block seen = FromEdit(edit.getLast());
     if (seen.id != file.last->id || seen.generation != file.last->generation) {
       return Aborted("cannot append to " + std::string(path) + ": it has changed meanwhile; try again");
@@ -42,10 +44,16 @@ Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::APPEN
 
 namespace {
 
-Status FillAppend(Core& core, const std::string& path, edit::Append::Builder edit) {
+Status FillAppend(Core& core, const std::string& path, bool aligned_only, edit::Append::Builder edit) {
   TUSK_ASSIGN(const OpenFile file, FindClosedFile(core.state->view(), {}, path, {}, "append to"));
   edit.setPath(DataOf(path));
-  if (!HasRoom(core.state->history(), file)) return OkStatus();
+  if (!HasRoom(core.state->history(), file, false)) return OkStatus();
+  if (!HasRoom(core.state->history(), file, aligned_only)) {
+    // The field has come with the same release.
+    TUSK_ASSIGN(const bool is_understood, MayLogInheritance(core));
+    edit.setAlignedOnly(is_understood);
+    if (is_understood) return OkStatus();
+  }
   const LocatedBlock located = core.blocks.locator.LocateToReopen(*file.last);
   if (located.locations.empty() || located.corrupt) {
     return Unavailable("cannot append to " + path + ": no DataNode that holds its last block is alive; see `tusk fsck " + path +
@@ -70,7 +78,7 @@ Task<Status> Serve(Core& core, const CallContext& call, Request<kAppend> request
     TUSK_CO_TRY(co_await PreemptSilentWriter(core, path, ClientOf(request.getCaller())));
   }
   TUSK_CO_ASSIGN(const Answer& answer, co_await Mutate(core, request.getCaller(), [&](edit::Edit::Builder edit) {
-                   return FillAppend(core, path, edit.initAppend());
+                   return FillAppend(core, path, request.getAlignedOnly(), edit.initAppend());
                  }));
   if (!answer.record) co_return Internal("the kept answer is not that of an append; the client used one sequence number twice");
   StatusToWire(answer.inode, *answer.record, path, reply.initStatus());

@@ -145,17 +145,24 @@ TEST_F(HadoopWriter, LocationsOfARangeNameTheLastBlockOfTheFile) {
 }
 
 TEST_F(HadoopWriter, AReaderOfAnAppendedFileDoesNotCountTheOpenBlockTwice) {
-  WriteFile("/f", {100, 200});
+  constexpr uint64_t kBlock = 1 << 20;
+  WriteFile("/f", {kBlock, 200});
   const auto appended = Ask<proto::AppendResponse>("append", Two("/f", writer));
-  EXPECT_EQ(appended.stat().length(), 300u);
+  EXPECT_EQ(appended.stat().length(), kBlock + 200);
   EXPECT_EQ(appended.block().b().num_bytes(), 200u);
   const proto::LocatedBlocks located = Locate(0, 10);
-  EXPECT_EQ(located.file_length(), 100u);
+  EXPECT_EQ(located.file_length(), kBlock);
   EXPECT_FALSE(located.is_last_block_complete());
-  EXPECT_EQ(located.last_block().offset(), 100u);
+  EXPECT_EQ(located.last_block().offset(), kBlock);
   EXPECT_EQ(Thrown("recoverLease", One("/none")), "FileNotFoundException");
   EXPECT_FALSE(Holds("recoverLease", One("/f")));
   EXPECT_EQ(Thrown("append", Two("/f", "DFSClient_2")), "RecoveryInProgressException");
+}
+
+TEST_F(HadoopWriter, AnAppendBeginsANewBlockIfTheLastOneIsNotAligned) {
+  WriteFile("/f", {100, 200});
+  EXPECT_FALSE(Ask<proto::AppendResponse>("append", Two("/f", writer)).has_block());
+  EXPECT_EQ(AddBlock().offset(), 300u);
 }
 
 TEST_F(HadoopWriter, AnAppendInANewBlockKeepsTheReplicasOfTheOldOne) {
