@@ -30,14 +30,14 @@ class OperatorsView : public ::testing::Test {
   }
   // "kind subject" of what is wrong; the disk of the machine that runs the tests may be full, and its ports used by other tests.
   static std::vector<std::string> Findings() {
-    const auto document = cluster::ParseJson(cluster_->Run("tusk", {"doctor", "--json"}).output);
+    const auto document = text::ParseJson(cluster_->Run("tusk", {"doctor", "--json"}).output);
     std::vector<std::string> findings;
-    for (const auto& entry : cluster::ListOf(cluster::ObjectOf(&document), "findings")) {
-      const auto& finding = cluster::ObjectOf(&entry);
-      const std::string kind = cluster::TextOf(finding, "kind");
-      if (cluster::TextOf(finding, "weight") == "advice" || kind == "space" || kind == "node-full" || kind == "time-wait")
+    for (const auto& entry : text::ListOf(text::ObjectOf(&document), "findings")) {
+      const auto& finding = text::ObjectOf(&entry);
+      const std::string kind = text::TextOf(finding, "kind");
+      if (text::TextOf(finding, "weight") == "advice" || kind == "space" || kind == "node-full" || kind == "time-wait")
         continue;
-      findings.push_back(kind + " " + cluster::TextOf(finding, "subject"));
+      findings.push_back(kind + " " + text::TextOf(finding, "subject"));
     }
     return findings;
   }
