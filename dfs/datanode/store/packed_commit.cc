@@ -99,7 +99,13 @@ Status PackedStore::WriteBatch(const std::vector<Pending*>& batch) {
     if (!active_->Truncate(begin).ok()) active_.reset();
     return written;
   }
-  if (on_disk) TUSK_TRY(Synced(active_->Sync()));
+  if (!on_disk) return OkStatus();
+  TUSK_TRY(Synced(active_->Sync()));
+  // A start would take damage to the last record for a torn write, and cut off its intact chunks. So a record that means nothing
+  // follows it, until the next batch takes its place.
+  std::array<std::byte, kPackedHeaderBytes> witness{};
+  EncodePackedHeader({.kind = PackedKind::kTombstone, .sequence = batch.back()->entry.sequence}, 0, salt, witness);
+  static_cast<void>(active_->WriteAt(at, witness));
   return OkStatus();
 }
 

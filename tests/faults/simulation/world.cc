@@ -302,6 +302,9 @@ std::string World::VerifyRepairs(dfs::FileSystem& fs) {
   const std::shared_ptr<dfs::Admin> admin = ConnectAdmin(kVerifier);
   broken = AwaitHealing([&] { return FindLackOfHealth(*admin); });
   if (!broken.empty() || !options_.faults || !random_.OneIn(3)) return broken;
+  // After a power cut, damage to the last packed record looks like a torn write.
+  if (!std::ranges::all_of(machines_, [](const auto& machine) { return !IsDataNode(machine->node()) || machine->running(); }))
+    return broken;
   nemesis_->bit_rot().StrikeAllFinalized(random_);
   if (random_.OneIn(3)) TruncateClosedFiles(fs, work_.model, random_);
   broken = VerifyFiles(fs);

@@ -216,6 +216,18 @@ TEST_F(Packed, DamageInTheMiddleOfAnOpenSegmentCostsOnlyThatReplica) {
   for (const uint64_t id : {1, 2, 3, 5, 6, 8, 9, 10}) ExpectContent(id, 1, Pattern(id, 1000));
 }
 
+TEST_F(Packed, DamageToTheLastSyncedRecordIsNotTakenForATornWrite) {
+  storage::MemoryDisk disk;
+  Open(disk, 1 << 20);
+  ASSERT_TRUE(Put(1, 1, Pattern(1, 3000)).ok());
+  disk.CorruptByte(SegmentPath(1, false), store_->OpenForRead(MakeBlock(1, 1, 3000))->data_offset() + 5, std::byte{1});
+  for (int start = 0; start < 2; ++start) {
+    Open(disk, 1 << 20);
+    ASSERT_EQ(store_->Replicas().size(), 1u);
+    EXPECT_TRUE(store_->Replicas()[0].damaged);
+  }
+}
+
 TEST_F(Packed, ATornTailIsCutAndTheSegmentWrittenOn) {
   storage::MemoryDisk disk;
   Open(disk, 1 << 20);
