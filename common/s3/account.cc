@@ -68,11 +68,20 @@ Result<Account> ParseCredentials(std::string_view text, std::string_view profile
   return account;
 }
 
+Result<Account> ReadKeys(const std::string& credentials_file, std::string_view profile) {
+  TUSK_ASSIGN(const std::string text, ReadCredentialsFile(credentials_file));
+  Result<Account> keys = ParseCredentials(text, profile);
+  TUSK_TRY(keys.status().WithContext("cannot use " + credentials_file));
+  return keys;
+}
+
 Result<Account> LoadAccount(const config::Config& config) {
   TUSK_ASSIGN(std::string endpoint, EndpointOf(config.Get(kEndpoint)));
-  TUSK_ASSIGN(const std::string text, ReadCredentialsFile(config.Get(kCredentialsFile)));
-  Result<Account> account = ParseCredentials(text, config.Get(kProfile));
-  TUSK_TRY(account.status().WithContext("cannot use " + config.Get(kCredentialsFile)));
+  Result<Account> account = ReadKeys(config.Get(kCredentialsFile), config.Get(kProfile));
+  TUSK_TRY(account.status());
+  account->credentials_file = config.Get(kCredentialsFile);
+  account->profile = config.Get(kProfile);
+  account->retry_time_ms = config.Get(kRetryTime).count();
   account->endpoint = std::move(endpoint);
   account->region = config.Get(kRegion);
   if (!IsOneWord(account->region)) return InvalidArgument("s3.region must be one word, such as eu-west-1");

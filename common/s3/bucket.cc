@@ -1,6 +1,7 @@
 #include "common/s3/bucket.h"
 
 #include <algorithm>
+#include <cstdio>
 #include <set>
 #include <thread>
 #include <utility>
@@ -8,19 +9,18 @@
 #include "common/base/clock.h"
 #include "common/base/random.h"
 #include "common/base/try.h"
+#include "common/base/units.h"
 #include "common/http/url.h"
 
 namespace tusk::s3 {
 namespace {
 
-// Returns false instead if the request is not to be repeated.
-bool PauseBeforeRetry(const Status& outcome, int failures) {
-  constexpr int kMaxFailures = 8;
-  if (outcome.code() != Code::kUnavailable || failures >= kMaxFailures) return false;
-  const uint64_t half_ms = uint64_t{25} << failures;
-  std::this_thread::sleep_for(std::chrono::milliseconds(half_ms + SecureRandom64() % half_ms));
-  return true;
-}
+constexpr int kBadRequest = 400, kForbidden = 403;
+// A file that has other keys at each look must not keep a request alive.
+constexpr int kMaxRenewalsWithoutPause = 3;
+constexpr size_t kCheapMd5Bytes = 64 << 10;
+
+bool IsRefusal(const Result<Reply>& reply) { return reply.ok() && (reply->status == kBadRequest || reply->status == kForbidden); }
 
 Status CheckRangeReply(const Request& request, const Reply& head, uint64_t offset) {
   if (request.headers.contains("if-match") && request.headers.at("if-match") != head.Header("etag"))
@@ -32,20 +32,82 @@ Status CheckRangeReply(const Request& request, const Reply& head, uint64_t offse
 
 }  // namespace
 
+Bucket::Bucket(Account account, std::string name)
+    : name_(std::move(name)),
+      transport_(account.authorities),
+      patience_(std::chrono::milliseconds(account.retry_time_ms), account.IsHandedOn()),
+      account_(std::move(account)) {}
+
 Status Bucket::WithPlace(const Request& request, const Status& status) const {
-  return status.WithContext(request.method + " s3://" + name_ + "/" + request.key + " at " + account_.endpoint);
+  if (status.ok()) return status;
+  return status.WithContext(request.method + " s3://" + name_ + "/" + request.key + " at " + account_.Get()->endpoint);
 }
 
-Result<Reply> Bucket::SendOnce(const Request& request, const Receiver& receiver) {
-  return transport_.Send(Sign(account_, name_, request, Clock::System().WallMillis()), receiver);
+Result<Reply> Bucket::SendOnce(const Request& request, const Receiver& receiver, Tries* tries) {
+  tries->account = account_.Get();
+  const auto send = [&](const Request& one) {
+    return transport_.Send(Sign(*tries->account, name_, one, Clock::System().WallMillis()), receiver);
+  };
+  Result<Reply> reply = send(request);
+  if (request.method != "HEAD" || !IsRefusal(reply)) return reply;
+  // The reason for a refusal is in the body, which a reply to HEAD lacks.
+  Result<Reply> explained = send({"GET", request.key, {}, {{"range", "bytes=0-0"}}});
+  if (IsRefusal(explained) || !explained.ok() || StatusOf(*explained).code() == Code::kUnavailable) return explained;
+  return reply;
 }
 
-Result<Reply> Bucket::Send(const Request& request) {
-  for (int failures = 1;; ++failures) {
-    Result<Reply> reply = SendOnce(request, nullptr);
-    const Status outcome = reply.ok() ? StatusOf(*reply) : reply.status();
-    if (outcome.ok()) return reply;
-    if (!PauseBeforeRetry(outcome, failures)) return WithPlace(request, outcome);
+std::optional<Status> Bucket::Conclude(const Request& request, const Result<Reply>& reply, Tries* tries) {
+  Status outcome = WithPlace(request, reply.ok() ? StatusOf(*reply) : reply.status());
+  if (outcome.ok() || outcome.code() == Code::kNotFound) {
+    patience_.NoteAccepted(request.method);
+    return outcome;
+  }
+  if (reply.ok()) patience_.NoteAnswer();
+  bool has_stale_keys = reply.ok() && RefusesKeys(*reply);
+  if (outcome.code() == Code::kPermissionDenied) {
+    const Result<bool> renewed = account_.Renew(*tries->account);
+    if (renewed.ok() && *renewed && ++tries->renewals <= kMaxRenewalsWithoutPause) return std::nullopt;
+    // Some servers answer an expired token with a plain AccessDenied, so a task waits until it has seen its submitter's keys.
+    if (!renewed.ok() && tries->account->IsHandedOn() && !tries->account->session_token.empty()) has_stale_keys = true;
+    if (!renewed.ok() && has_stale_keys)
+      outcome = outcome.WithMessage(outcome.message() + " (" + renewed.status().message() + ")");
+  }
+  if (!has_stale_keys && outcome.code() != Code::kUnavailable) return outcome;
+
+  const TimePoint now = Clock::System().Now();
+  const std::optional<Duration> pause = patience_.PauseAfter(has_stale_keys ? Setback::kStaleKeys : Setback::kUnavailable,
+                                                             request.method, now, SecureRandom64(), &tries->failures);
+  const Duration waited = now - tries->failures.first, limit = std::chrono::milliseconds(tries->account->retry_time_ms);
+  if (!pause && waited < limit && tries->failures.may_wait) return outcome;
+  if (!pause) return outcome.WithMessage(outcome.message() + "; s3.retry_time (" + FormatDuration(limit) + ") is over");
+  if (patience_.TakeNotice(tries->failures, now)) {
+    std::fprintf(stderr, "waiting for S3 (%s of %s): %s\n", FormatDuration(waited).c_str(), FormatDuration(limit).c_str(),
+                 outcome.message().c_str());
+  }
+  std::this_thread::sleep_for(*pause);
+  return std::nullopt;
+}
+
+// A bucket with Object Lock refuses a PUT without a checksum. Content-MD5 is the one that every server knows, and the only one
+// that a part can have without being announced. But it takes twice the time of the signature's SHA-256, which protects the body
+// already, so a large body has it only when it is sent again, or once the bucket has refused one without.
+Result<Reply> Bucket::Send(Request request) {
+  Tries tries;
+  for (bool is_first = true;; is_first = false) {
+    bool lacks_md5 = request.method == "PUT" && !request.headers.contains("content-md5");
+    if (lacks_md5 && (!is_first || needs_md5_ || request.body.size() <= kCheapMd5Bytes)) {
+      if (std::optional<std::string> md5 = ContentMd5(request.body)) request.headers["content-md5"] = *std::move(md5);
+      lacks_md5 = false;
+    }
+    Result<Reply> reply = SendOnce(request, nullptr, &tries);
+    if (lacks_md5 && reply.ok() && reply->status == kBadRequest && StatusOf(*reply).code() == Code::kFailedPrecondition) {
+      needs_md5_ = true;
+      continue;
+    }
+    const std::optional<Status> outcome = Conclude(request, reply, &tries);
+    if (!outcome) continue;
+    TUSK_TRY(*outcome);
+    return reply;
   }
 }
 
@@ -61,12 +123,12 @@ Status Bucket::Get(const std::string& key, uint64_t offset, uint64_t length,
   constexpr int kRangeAfterEnd = 416;
   const uint64_t end = offset + std::min(length, UINT64_MAX - offset);
   Request request{"GET", key};
-  for (int failures = 1; offset < end; ++failures) {
+  for (Tries tries; offset < end;) {
     if (offset > 0 || end != UINT64_MAX)
       request.headers["range"] = "bytes=" + std::to_string(offset) + "-" + (end == UINT64_MAX ? "" : std::to_string(end - 1));
     const uint64_t first = offset;
     Status taken;
-    const Result<Reply> reply = SendOnce(request, [&](const Reply& head, std::string_view bytes) {
+    const auto receive = [&](const Reply& head, std::string_view bytes) {
       if (offset == first) {
         TUSK_TRY(CheckRangeReply(request, head, first));
         request.headers["if-match"] = head.Header("etag");
@@ -75,12 +137,15 @@ Status Bucket::Get(const std::string& key, uint64_t offset, uint64_t length,
       offset += bytes.size();
       taken = sink(bytes);
       return taken;
-    });
+    };
+    const Result<Reply> reply = SendOnce(request, receive, &tries);
     TUSK_TRY(taken);
     if (reply.ok() && reply->status == kRangeAfterEnd) break;
-    if (offset > first) failures = 1;
-    const Status outcome = reply.ok() ? StatusOf(*reply) : reply.status();
-    if (!PauseBeforeRetry(outcome, failures)) return WithPlace(request, outcome);
+    if (offset > first) {
+      patience_.NoteAccepted(request.method);
+      tries = {tries.account};
+    }
+    if (const std::optional<Status> outcome = Conclude(request, reply, &tries)) return *outcome;
   }
   return OkStatus();
 }
@@ -94,8 +159,9 @@ Status Bucket::Delete(const std::string& key) {
   return deleted.code() == Code::kNotFound ? OkStatus() : deleted;
 }
 
-Result<Listing> Bucket::List(const std::string& prefix, Depth depth) {
-  Request request{"GET", "", {{"list-type", "2"}, {"encoding-type", "url"}, {"prefix", prefix}, {"delimiter", "/"}}};
+Result<Listing> Bucket::List(const std::string& prefix, Depth depth, const std::function<Status(const Listing&)>& on_page) {
+  Request request{"GET", "", {{"list-type", "2"}, {"encoding-type", "url"}, {"prefix", prefix}}};
+  if (depth != Depth::kTree) request.query["delimiter"] = "/";
   if (depth == Depth::kAny) request.query["max-keys"] = "2";
   Listing all;
   for (std::set<std::string> tokens;;) {
@@ -108,6 +174,9 @@ Result<Listing> Bucket::List(const std::string& prefix, Depth depth) {
     const auto is_below = [&prefix](const std::string& key) { return key.starts_with(prefix); };
     if (!std::ranges::all_of(page->objects, is_below, &Object::key) || !std::ranges::all_of(page->prefixes, is_below))
       return WithPlace(request, Corruption("the listing of " + prefix + " has other keys"));
+    if (depth == Depth::kTree && !page->prefixes.empty())
+      return WithPlace(request, FailedPrecondition("the server lists only one directory at a time"));
+    if (on_page) TUSK_TRY(on_page(*page));
     std::ranges::move(page->objects, std::back_inserter(all.objects));
     std::ranges::move(page->prefixes, std::back_inserter(all.prefixes));
     if (page->next_token.empty() || (depth == Depth::kAny && all.objects.size() + all.prefixes.size() > 0)) return all;

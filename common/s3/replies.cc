@@ -90,6 +90,14 @@ Result<std::string> ElementText(std::string_view xml, std::string_view path) {
   return *found;
 }
 
+// The codes are from the "List of error codes" of Amazon's API reference, except for MinIO's InvalidTokenId.
+bool RefusesKeys(const Reply& reply) {
+  if (reply.status != 400 && reply.status != 403) return false;
+  const Result<std::string> code = ElementText(reply.body, "/Error/Code");
+  return code.ok() && (*code == "ExpiredToken" || *code == "TokenRefreshRequired" || *code == "InvalidToken" ||
+                       *code == "InvalidAccessKeyId" || *code == "InvalidTokenId");
+}
+
 Status StatusOf(const Reply& reply) {
   const bool is_success = reply.status / 100 == 2;
   if (is_success && reply.body.find("<Error") == std::string::npos) return OkStatus();
@@ -104,6 +112,7 @@ Status StatusOf(const Reply& reply) {
   if (is_success || is_busy || (reply.status >= 500 && reply.status != 501)) return Unavailable(message);
   if (reply.status == 404 && (reply.body.empty() || code == "NoSuchKey")) return NotFound(message);
   if (reply.status == 412) return Aborted("the object was replaced while it was read");
+  if (RefusesKeys(reply)) return Status(Code::kPermissionDenied, message + "; put valid keys into s3.credentials_file");
   if (reply.status == 403)
     return Status(Code::kPermissionDenied, message + "; check s3.credentials_file, s3.region and the clock");
   const std::string region = reply.Header("x-amz-bucket-region");

@@ -39,6 +39,8 @@ struct Listing {
 // Also finds an error in the body of a reply with status 200. kUnavailable means that the request is worth repeating, and
 // kNotFound that a key is missing.
 Status StatusOf(const Reply& reply);
+// Whether the server says that the keys have expired or are unknown, as opposed to lacking a permission.
+bool RefusesKeys(const Reply& reply);
 Result<Listing> ParseListing(std::string_view xml);
 Result<Object> ParseObjectHeaders(const Reply& reply);
 // Returns the text of the element with such a path as "/Error/Code".

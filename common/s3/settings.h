@@ -15,8 +15,10 @@ inline constexpr config::Setting<std::string> kCaFile{
     "s3.ca_file", "", "The certificates of the authorities that vouch for the server; empty: those of the system."};
 inline constexpr config::Setting<bool> kPathStyle{"s3.path_style", true,
                                                   "The bucket is part of the path; false: of the host name."};
+inline constexpr config::Setting<config::Millis> kRetryTime{
+    "s3.retry_time", config::Millis(300'000), "How long a request waits for a busy or absent server, or for renewed keys."};
 
-inline constexpr const config::SettingInfo* kS3Settings[] = {&kEndpoint, &kRegion, &kCredentialsFile,
-                                                             &kProfile,  &kCaFile, &kPathStyle};
+inline constexpr const config::SettingInfo* kS3Settings[] = {&kEndpoint, &kRegion,    &kCredentialsFile, &kProfile,
+                                                             &kCaFile,   &kPathStyle, &kRetryTime};
 
 }  // namespace tusk::s3

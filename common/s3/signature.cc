@@ -1,11 +1,14 @@
 #include "common/s3/signature.h"
 
 #include <glog/logging.h>
+#include <openssl/evp.h>
 #include <openssl/hmac.h>
+#include <openssl/md5.h>
 #include <openssl/sha.h>
 
 #include "common/base/time_text.h"
 #include "common/http/url.h"
+#include "common/text/base64.h"
 #include "common/text/hex.h"
 
 namespace tusk::s3 {
@@ -27,6 +30,13 @@ std::string HmacSha256(std::string_view key, std::string_view bytes) {
 }
 
 }  // namespace
+
+std::optional<std::string> ContentMd5(std::string_view body) {
+  std::string digest(MD5_DIGEST_LENGTH, '\0');
+  if (EVP_Digest(body.data(), body.size(), reinterpret_cast<unsigned char*>(digest.data()), nullptr, EVP_md5(), nullptr) != 1)
+    return std::nullopt;
+  return text::ToBase64(digest);
+}
 
 SignedRequest Sign(const Account& account, const std::string& bucket, const Request& request, int64_t now_ms) {
   const size_t host_begin = account.endpoint.find("://") + 3;

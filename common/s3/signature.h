@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -27,6 +28,9 @@ struct SignedRequest {
   Pairs headers;
   std::string_view body;
 };
+
+// Returns the value of the header Content-MD5 (RFC 1864), or none if OpenSSL is set to refuse MD5.
+std::optional<std::string> ContentMd5(std::string_view body);
 
 // The signature covers the body, so the server refuses one that was damaged on its way.
 SignedRequest Sign(const Account& account, const std::string& bucket, const Request& request, int64_t now_ms);

@@ -19,6 +19,20 @@ TEST(Signature, IsThatOfTheSpecification) {
             "34b48302e7b5fa45bde8084f4b7868a86f0a534bc59db6670ed5711ef69dc6f7");
 }
 
+// The digests are those of RFC 1321, appendix A.5, in base64.
+TEST(ContentMd5, IsThatOfTheSpecification) {
+  EXPECT_EQ(ContentMd5(""), "1B2M2Y8AsgTpgAmY7PhCfg==");
+  EXPECT_EQ(ContentMd5("abc"), "kAFQmDzST7DWlj99KOF/cg==");
+}
+
+TEST(Reply, ExpiredKeysAreToldFromAMissingPermission) {
+  const Reply expired{400, {}, "<Error><Code>ExpiredToken</Code></Error>"};
+  EXPECT_TRUE(RefusesKeys(expired));
+  EXPECT_EQ(StatusOf(expired).code(), Code::kPermissionDenied);
+  EXPECT_FALSE(RefusesKeys({403, {}, "<Error><Code>AccessDenied</Code></Error>"}));
+  EXPECT_FALSE(RefusesKeys({400, {}, ""}));
+}
+
 TEST(Listing, KeysAreDecodedOnlyIfTheServerHasEncodedThem) {
   const std::string page =
       "<ListBucketResult><IsTruncated>false</IsTruncated><CommonPrefixes><Prefix>a+%2B/</Prefix></CommonPrefixes>";
