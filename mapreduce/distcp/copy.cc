@@ -140,7 +140,9 @@ class CopyRun {
   }
 
   Status MakeDirectories() {
-    if (survey_.target.empty() && !options_.diff && !IsPlanEmpty()) {
+    // In a bucket the target implies its parent, which the keys may not be allowed to write.
+    const bool is_implied = request_.to.IsObjectStore() && survey_.source.tree.contains("");
+    if (survey_.target.empty() && !options_.diff && !IsPlanEmpty() && !is_implied) {
       const std::string parent = survey_.source.tree.contains("") ? std::string(dfs::PathParent(root_)) : root_;
       TUSK_TRY(request_.to.Mkdirs(parent, DefaultMode()).WithContext("cannot make the directory " + parent));
     }

@@ -34,6 +34,24 @@ Result<std::vector<std::string>> GlobCandidates(Store& store, const std::string&
   return paths;
 }
 
+// Returns what the store can tell at once about the directories below these. The others are left out.
+Result<ChildrenByDirectory> ListWholeTrees(Store& store, const std::vector<std::string>& roots, const ListingOptions& options) {
+  std::vector<ChildrenByDirectory> trees(roots.size());
+  TUSK_TRY(ParallelFor(roots.size(), options.threads, [&](size_t index) {
+    Result<ChildrenByDirectory> tree = store.ListTree(roots[index], options.max_tree_requests, options.progress);
+    if (tree.status().code() == Code::kUnavailable) return tree.status();
+    if (tree.ok()) {
+      trees[index] = *std::move(tree);
+    } else if (tree.status().code() != Code::kUnimplemented) {
+      trees[index].emplace(roots[index], tree.status());
+    }
+    return OkStatus();
+  }));
+  ChildrenByDirectory all;
+  for (ChildrenByDirectory& tree : trees) all.merge(tree);
+  return all;
+}
+
 }  // namespace
 
 Result<std::vector<FileStatus>> ListAllPages(Store& store, const std::string& directory,
@@ -76,6 +94,7 @@ Result<Listing> ListTrees(Store& store, std::vector<std::pair<std::string, FileS
   struct Directory {
     std::string key, path;
     Result<std::vector<FileStatus>> children = std::vector<FileStatus>();
+    bool is_listed = false;
   };
   Listing listing;
   std::vector<Directory> pending;
@@ -90,11 +109,20 @@ Result<Listing> ListTrees(Store& store, std::vector<std::pair<std::string, FileS
     return OkStatus();
   };
   for (auto& [key, root] : roots) TUSK_TRY(add(key, root));
+  std::vector<std::string> root_paths;
+  root_paths.reserve(pending.size());
+  for (const Directory& root : pending) root_paths.push_back(root.path);
+  TUSK_ASSIGN(ChildrenByDirectory known, ListWholeTrees(store, root_paths, options));
   while (!pending.empty()) {
     std::vector<Directory> level = std::exchange(pending, {});
+    for (Directory& directory : level) {
+      auto listed = known.extract(directory.path);
+      directory.is_listed = !listed.empty();
+      if (directory.is_listed) directory.children = std::move(listed.mapped());
+    }
     TUSK_TRY(ParallelFor(level.size(), options.threads, [&](size_t index) {
       Directory& directory = level[index];
-      directory.children = ListAllPages(store, directory.path, options.progress);
+      if (!directory.is_listed) directory.children = ListAllPages(store, directory.path, options.progress);
       // It is no use to wait for an unreachable server once for each directory.
       return directory.children.status().code() == Code::kUnavailable ? directory.children.status() : OkStatus();
     }));

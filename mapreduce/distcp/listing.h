@@ -1,9 +1,10 @@
-// Lists trees page by page, many directories at a time.
+// Lists trees page by page, many directories at a time, or a bucket's whole tree at once.
 //
 // A directory whose listing fails on any page counts as unknown, never as shorter: it gives a Failure and no entries.
 // Thread: any; calls block.
 #pragma once
 
+#include <cstdint>
 #include <functional>
 #include <string>
 #include <vector>
@@ -25,6 +26,8 @@ struct ListingOptions {
   std::function<bool(const std::string&)> descends = nullptr;
   // Is told of each page's number of entries, on any thread.
   std::function<void(size_t)> progress = nullptr;
+  // Listing a whole tree also lists what `descends` leaves out. After this many requests, it is given up for single directories.
+  size_t max_tree_requests = SIZE_MAX;
 };
 
 struct Listing {

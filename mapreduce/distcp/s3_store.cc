@@ -1,39 +1,20 @@
-// A bucket as the source or target of a copy. A directory is a prefix that ends in a slash, and an empty object of that name keeps
-// it when it has no files, as with Hadoop's s3a.
+// A bucket as the source or target of a copy.
 #include <algorithm>
 #include <charconv>
-#include <map>
 
 #include "common/base/try.h"
 #include "common/base/units.h"
 #include "common/s3/bucket.h"
 #include "common/storage/crc32c.h"
 #include "dfs/protocol/path.h"
+#include "mapreduce/distcp/s3_tree.h"
 #include "mapreduce/distcp/store.h"
 
 namespace tusk::mr::distcp {
 namespace {
 
 constexpr uint64_t kLeastPartBytes = 32 * kMiB;
-// It only decides where a large object is split among maps.
-constexpr uint64_t kObjectBlockBytes = 128 * kMiB;
 constexpr char kChecksumHeader[] = "x-amz-meta-tusk-crc32c";
-
-std::string PrefixOfPath(const std::string& path) { return path == "/" ? "" : path.substr(1) + "/"; }
-
-// The inode changes when the object is replaced.
-FileStatus StatusOfObject(const std::string& path, const s3::Object& object, bool is_directory) {
-  FileStatus file;
-  file.path = path;
-  std::string identity = object.etag;
-  std::erase(identity, '"');
-  file.inode = dfs::InodeId(std::hash<std::string>()(identity + path));
-  file.is_directory = is_directory;
-  file.length = object.bytes;
-  file.block_size = kObjectBlockBytes;
-  file.modified_ms = object.modified_ms;
-  return file;
-}
 
 s3::Pairs ChecksumHeaders(std::optional<uint32_t> crc32c) {
   return crc32c ? s3::Pairs{{kChecksumHeader, std::to_string(*crc32c)}} : s3::Pairs();
@@ -105,6 +86,7 @@ class S3Store final : public Store {
   // Some servers answer HEAD for a directory as for an empty object.
   Result<FileStatus> Stat(const std::string& path) override {
     const Result<s3::Object> object = path == "/" ? NotFound("") : bucket_.Head(path.substr(1));
+    if (object.status().code() == Code::kPermissionDenied) return StatByListing(path, object.status());
     if (object.status().code() != Code::kNotFound) TUSK_TRY(object.status());
     if (!object.ok() || object->bytes == 0) {
       TUSK_ASSIGN(const s3::Listing below, bucket_.List(PrefixOfPath(path), s3::Bucket::Depth::kAny));
@@ -117,29 +99,25 @@ class S3Store final : public Store {
 
   // Returns all children at once, because a server's order is not that of the names.
   Result<dfs::ListPage> ListFrom(const std::string& directory, const std::string& start_after) override {
-    const std::string prefix = PrefixOfPath(directory);
-    TUSK_ASSIGN(const s3::Listing listing, bucket_.List(prefix, s3::Bucket::Depth::kChildren));
-    std::map<std::string, FileStatus> children;
-    const auto add = [&](const s3::Object& object) {
-      if (object.key == prefix && object.bytes == 0) return OkStatus();
-      std::string name = object.key.substr(prefix.size());
-      const bool is_directory = name.ends_with('/');
-      if (is_directory) name.pop_back();
-      if (name.empty() || name == "." || name == ".." || name.find('/') != std::string::npos)
-        return InvalidArgument("the key " + object.key + " cannot be a path; rename or delete it");
-      const auto child = children
-                             .emplace(name, StatusOfObject(dfs::JoinDfsPath(directory, name),
-                                                           is_directory ? s3::Object() : object, is_directory))
-                             .first;
-      if (child->second.is_directory == is_directory) return OkStatus();
-      return InvalidArgument("the key " + prefix + name + " is both an object and a directory; rename one of them");
-    };
-    for (const s3::Object& object : listing.objects) TUSK_TRY(add(object));
-    for (const std::string& below : listing.prefixes) TUSK_TRY(add({below}));
+    TUSK_ASSIGN(const s3::Listing listing, bucket_.List(PrefixOfPath(directory), s3::Bucket::Depth::kChildren));
     dfs::ListPage page;
-    for (auto child = children.upper_bound(start_after); child != children.end(); ++child)
-      page.entries.push_back(std::move(child->second));
+    TUSK_ASSIGN(page.entries, ChildrenOfPrefix(directory, listing));
+    std::erase_if(page.entries, [&](const FileStatus& child) { return dfs::PathName(child.path) <= start_after; });
     return page;
+  }
+
+  Result<ChildrenByDirectory> ListTree(const std::string& directory, size_t max_requests,
+                                       const std::function<void(size_t)>& progress) override {
+    size_t requests = 0;
+    Result<s3::Listing> listing = bucket_.List(PrefixOfPath(directory), s3::Bucket::Depth::kTree, [&](const s3::Listing& page) {
+      if (progress) progress(page.objects.size());
+      return page.next_token.empty() || ++requests < max_requests ? OkStatus() : Lacks("short listing of " + directory);
+    });
+    // A policy or a server may demand the delimiter. Any other cause comes up again when the directory is listed by itself.
+    const Code code = listing.status().code();
+    if (code == Code::kPermissionDenied || code == Code::kFailedPrecondition) return Lacks("listing of all of " + directory);
+    TUSK_TRY(listing.status());
+    return DirectoriesOfObjects(directory, std::move(listing->objects));
   }
 
   Status Read(const std::string& path, uint64_t offset, uint64_t length, const Sink& sink) override {
@@ -201,6 +179,21 @@ class S3Store final : public Store {
 
  private:
   static Status Lacks(const std::string& what) { return Status(Code::kUnimplemented, "S3 has no " + what); }
+
+  // Keys for the prefix `team/` may not ask for the object `team`. And unless keys may list the whole bucket, S3 may answer 403
+  // for a missing object too.
+  Result<FileStatus> StatByListing(const std::string& path, const Status& refusal) {
+    const Result<s3::Listing> below = bucket_.List(PrefixOfPath(path), s3::Bucket::Depth::kAny);
+    if (below.status().code() == Code::kPermissionDenied) return refusal;
+    TUSK_TRY(below.status());
+    if (below->objects.size() + below->prefixes.size() > 0) return StatusOfObject(path, {}, true);
+    // An object that may not be read is not a missing one. It would be the first with its key as the prefix.
+    const std::string key = path.substr(1);
+    const Result<s3::Listing> alike = bucket_.List(key, s3::Bucket::Depth::kAny);
+    if (alike.status().code() != Code::kPermissionDenied) TUSK_TRY(alike.status());
+    if (alike.ok() && std::ranges::count(alike->objects, key, &s3::Object::key) > 0) return refusal;
+    return NotFound(Uri() + path + " does not exist");
+  }
 
   s3::Bucket bucket_;
 };

@@ -7,11 +7,12 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
-#include <optional>
 #include "common/s3/account.h"
 #include "dfs/client/atomic_file.h"
 #include "dfs/client/file_system.h"
@@ -27,6 +28,9 @@ using Producer = std::function<Status(const Sink&)>;
 // As a length: up to the end that the file has when it is opened.
 inline constexpr uint64_t kToEnd = UINT64_MAX;
 
+// For the path of each directory of a tree, its children or the reason why they are unknown.
+using ChildrenByDirectory = std::map<std::string, Result<std::vector<FileStatus>>>;
+
 class Store {
  public:
   virtual ~Store() = default;
@@ -41,6 +45,12 @@ class Store {
   virtual Result<FileStatus> Stat(const std::string& path) = 0;
   virtual Result<FileStatus> StatLink(const std::string& path) = 0;
   virtual Result<dfs::ListPage> ListFrom(const std::string& directory, const std::string& start_after) = 0;
+  // Lists a whole tree, and tells `progress` of each page's number of entries.
+  // kUnimplemented: this store cannot, or not with so few requests, so its directories have to be listed one by one.
+  virtual Result<ChildrenByDirectory> ListTree(const std::string& /*directory*/, size_t /*max_requests*/,
+                                               const std::function<void(size_t)>& /*progress*/) {
+    return Status(Code::kUnimplemented, Uri() + " lists one directory at a time");
+  }
   // Passes on fewer bytes than `length` only if the file ends earlier.
   virtual Status Read(const std::string& path, uint64_t offset, uint64_t length, const Sink& sink) = 0;
   virtual Result<dfs::FileChecksum> Checksum(const std::string& path, dfs::ChecksumKind kind) = 0;

@@ -81,8 +81,12 @@ Result<Survey> SurveyTrees(const CopyRequest& request, const ListingOptions& lis
   if (!target) return survey;
   ListingOptions of_target = listing;
   // For -delete, all that would be deleted must be known.
-  if (!options.delete_missing)
+  if (!options.delete_missing) {
     of_target.descends = [&](const std::string& key) { return key.empty() || survey.source.tree.contains(key); };
+    // The target may have far more than the source, so a listing of all of it may cost only what the single ones would.
+    const auto is_directory = [](const auto& entry) { return entry.second.is_directory; };
+    of_target.max_tree_requests = static_cast<size_t>(std::ranges::count_if(survey.source.tree, is_directory));
+  }
   TUSK_ASSIGN(survey.target, ListTarget(request.to, {{"", *target}}, of_target));
   return survey;
 }

@@ -2,11 +2,15 @@
 
 #include <cstdio>
 #include <filesystem>
+#include <optional>
 
 #include "common/base/random.h"
 #include "common/base/try.h"
+#include "common/s3/current_account.h"
+#include "dfs/protocol/path.h"
 #include "mapreduce/client/job_report.h"
 #include "mapreduce/client/staging_layout.h"
+#include "mapreduce/distcp/key_relay.h"
 #include "mapreduce/distcp/parallel.h"
 #include "mapreduce/io/output_file.h"
 #include "mapreduce/protocol/job_overrides.h"
@@ -49,6 +53,7 @@ Status WorkProgram::RunMap(MapRun& run) const {
   TUSK_ASSIGN(const std::string list, dfs::ReadWholeFile(run.fs, run.split.path, kMaxWorkFileBytes));
   // The task's file system outlives the work.
   const std::shared_ptr<dfs::FileSystem> own(&run.fs, [](dfs::FileSystem*) {});
+  const s3::KeySupply keys([&run] { return FetchRelayedKeys(run.fs, std::string(dfs::PathParent(run.split.path))); });
   TUSK_ASSIGN(const std::string results, Work(run, own, list));
   Out<std::string_view, std::string_view> out(run.emitter);
   out(results, "");
@@ -78,7 +83,9 @@ Result<WorkJobResults> RunWorkJob(const config::Config& config, const std::share
     split.file_length = split.length;
     return dfs::WriteWholeFile(*fs, split.path, work.maps[map].list, {.mode = dfs::NewMode{0600, 0600}});
   });
+  std::optional<KeyRelay> relay(std::in_place, config, *fs, directory);
   Result<WorkJobResults> results = written.ok() ? SubmitAndWatch(*jobs, *fs, job) : Result<WorkJobResults>(written);
+  relay.reset();
   static_cast<void>(fs->Delete(directory, true, dfs::Trash::kSkip));
   return results;
 }

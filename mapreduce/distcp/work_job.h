@@ -1,7 +1,7 @@
 // A job of this process's program, in which each map takes one work list and returns its results.
 //
 // The lists are private files in the submitter's staging directory. Maps change their target directly, so speculative execution
-// is off.
+// is off. While RunWorkJob waits, it hands renewed keys for S3 to the maps (key_relay.h).
 // Thread: RunWorkJob blocks; the program as JobProgram.
 #pragma once
 

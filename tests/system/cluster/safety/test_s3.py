@@ -1,10 +1,16 @@
 """distcp and backups with SeaweedFS as the S3 server, also behind a proxy that spoils its replies."""
+import base64
 import contextlib
+import hashlib
 import http.client
 import http.server
 import re
+import socket
 import threading
+import time
 import unittest
+import urllib.parse
+from pathlib import Path
 
 import pytest
 from free_subnet import free_subnet
@@ -16,11 +22,20 @@ pytestmark = pytest.mark.ci
 ERROR = b"<Error><Code>InternalError</Code><Message>try again</Message></Error>"
 
 
+def refusal(status, code):
+    return status, {}, f"<Error><Code>{code}</Code><Message>refused</Message></Error>".encode()
+
+
 class Proxy(http.server.BaseHTTPRequestHandler):
-    """The server's `spoil` gets the request's line, and a function that forwards it. It returns the status, headers and body."""
+    """The server's `spoil` gets the request's line, and a function that forwards it. It returns the status, headers and body.
+
+    Before that, the server's `rule` gets the whole request, and may return a refusal.
+    """
 
     def answer(self):
-        sent = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        sent = self.body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        url = urllib.parse.urlsplit(self.path)
+        self.key, self.query = urllib.parse.unquote(url.path.removeprefix("/bucket/")), dict(urllib.parse.parse_qsl(url.query))
 
         def forward():
             with contextlib.closing(http.client.HTTPConnection(self.server.server_address[0], S3_PORT)) as server:
@@ -28,12 +43,13 @@ class Proxy(http.server.BaseHTTPRequestHandler):
                 reply = server.getresponse()
                 return reply.status, {name: value for name, value in reply.getheaders() if name != "Transfer-Encoding"}, reply.read()
 
-        status, headers, body = self.server.spoil(self.requestline, forward)
+        status, headers, body = self.server.rule(self) or self.server.spoil(self.requestline, forward)
         self.send_response_only(status)
         for name, value in ({"Content-Length": str(len(body))} | headers | {"Connection": "close"}).items():
             self.send_header(name, value)
         self.end_headers()
-        self.wfile.write(body)
+        if self.command != "HEAD":
+            self.wfile.write(body)
 
     protocol_version = "HTTP/1.1"
     do_GET = do_HEAD = do_PUT = do_POST = do_DELETE = answer
@@ -53,9 +69,9 @@ class S3(unittest.TestCase):
         (cls.cluster.scratch / "tree/nothing").mkdir()
         cls.cluster.tusk("dfs", "-put", "tree", "/tree")
 
-    def behind(self, spoil):
+    def behind(self, spoil=lambda line, forward: forward(), rule=lambda request: None):
         proxy = self.enterContext(http.server.ThreadingHTTPServer((self.host, 0), Proxy))
-        proxy.spoil = spoil
+        proxy.spoil, proxy.rule = spoil, rule
         threading.Thread(target=proxy.serve_forever).start()
         self.addCleanup(proxy.shutdown)
         return {"TUSK_S3_ENDPOINT": f"http://{self.host}:{proxy.server_port}"}
@@ -105,6 +121,104 @@ class S3(unittest.TestCase):
         for number in range(1001):
             self.s3.write(f"many/{number}", b"")
         self.assertIn("copied: 1001 ", self.cluster.tusk("distcp", "s3://bucket/many", "/many"))
+
+    def test_a_bucket_with_object_lock_gets_the_md5_of_each_object_and_part(self):
+        def rule(request):
+            if request.command == "PUT" and request.headers["Content-MD5"] != base64.b64encode(hashlib.md5(request.body).digest()).decode():
+                return refusal(400, "InvalidRequest")
+            return None
+
+        self.check_round_trip("locked", env=self.behind(rule=rule))
+
+    def test_throttling_is_waited_out_for_the_retry_time(self):
+        refused_at = []
+
+        def rule(request):
+            if request.command != "PUT":
+                return None
+            refused_at.append(time.monotonic())
+            return refusal(503, "SlowDown") if refused_at[-1] - refused_at[0] < 12 else None
+
+        env = self.behind(rule=rule)
+        self.assertIn("s3.retry_time", self.cluster.refused("--set", "s3.retry_time=1s", "distcp", "--local", "/tree/a0", "s3://bucket/slow", env=env))
+        refused_at.clear()
+        self.assertRegex(self.cluster.expect("tusk", "distcp", "--local", "/tree/a0", "s3://bucket/slow", env=env).stderr, "waiting for S3.*SlowDown")
+        self.assertEqual(self.s3.read("slow"), b"4")
+
+    def test_a_server_that_never_answers_is_not_waited_for(self):
+        with socket.socket() as closed:
+            closed.bind((self.host, 0))
+            endpoint = f"http://{self.host}:{closed.getsockname()[1]}"
+            self.assertIn(endpoint, self.cluster.refused("distcp", "/tree", "s3://bucket/x", env={"TUSK_S3_ENDPOINT": endpoint}, timeout=30))
+
+    def test_renewed_keys_reach_the_command_and_its_maps(self):
+        keys, valid = self.cluster.scratch / "renewed", Path(self.s3.env["TUSK_S3_CREDENTIALS_FILE"]).read_text()
+        keys.touch(0o600)
+
+        # The proxy plays the server for the first token, which expires with the first object.
+        def rule(request):
+            if "x-amz-security-token" not in request.headers:
+                return None
+            if request.command == "PUT" and request.body and is_renewed:
+                keys.write_text(valid)
+            if request.command == "PUT" and request.body:
+                return refusal(*expiry)
+            return (200, {}, b"<ListBucketResult><IsTruncated>false</IsTruncated></ListBucketResult>") if request.query else (404 if request.command == "HEAD" else 200, {}, b"")
+
+        env = self.behind(rule=rule) | {"TUSK_S3_CREDENTIALS_FILE": str(keys)}
+        is_renewed = True
+        for number, (flags, expiry) in enumerate([(["--local"], (400, "ExpiredToken")), ([], (400, "ExpiredToken")), ([], (403, "AccessDenied"))]):
+            keys.write_text(valid + "aws_session_token = first\n")
+            self.cluster.tusk("distcp", *flags, "/tree/a", f"s3://bucket/renewed{number}", env=env)
+            self.assertEqual(self.s3.read(f"renewed{number}/x"), b"3", expiry)
+        is_renewed, expiry = False, (400, "ExpiredToken")
+        keys.write_text(valid + "aws_session_token = first\n")
+        self.assertIn("put valid keys into s3.credentials_file", self.cluster.refused("--set", "s3.retry_time=2s", "distcp", "/tree/a", "s3://bucket/stale", env=env))
+
+    def test_keys_for_one_prefix_copy_it_in_both_directions(self):
+        def rule(request):
+            is_allowed = request.query.get("prefix", request.key).startswith("teams/red/") and request.key != "teams/red/secret"
+            return None if is_allowed else refusal(403, "AccessDenied")
+
+        env = self.behind(rule=rule)
+        self.check_round_trip("teams/red", env=env)
+        self.assertIn("copied: 0 ", self.cluster.tusk("distcp", "-update", "-delete", "/tree", "s3://bucket/teams/red/", env=env))
+        self.s3.write("teams/red/secret", b"x")
+        for path in "teams/blue", "teams/red/secret":
+            self.assertIn("AccessDenied", self.cluster.refused("distcp", f"s3://bucket/{path}", "/denied", env=env))
+
+    def test_a_tree_is_listed_by_pages_and_not_by_directories(self):
+        for number in range(1100):
+            self.s3.write(f"parts/day={number // 24}/hour={number % 24}/rows", b"x")
+        queries, denied = [], set()
+
+        def rule(request):
+            queries.append(request.query)
+            if "later pages" in denied and "continuation-token" in request.query:
+                return 200, {}, b"<ListBucketResult>"
+            return refusal(403, "AccessDenied") if "trees" in denied and "prefix" in request.query and "delimiter" not in request.query else None
+
+        env = self.behind(rule=rule)
+        self.assertIn("copied: 1100 ", self.cluster.tusk("distcp", "--local", "s3://bucket/parts", "/parts"))
+        update = "distcp", "-update", "-skipcrccheck", "-delete", "s3://bucket/parts", "/parts"
+        self.assertIn("skipped: 1100, deleted: 0", self.cluster.tusk(*update, env=env))
+        self.assertLess(len(queries), 10)
+        denied.add("later pages")
+        self.assertIn("nothing was changed", self.cluster.refused(*update, env=env))
+        # A small copy into a large target does not need those pages.
+        self.cluster.tusk("distcp", "--local", "/tree/a", "s3://bucket/parts", env=env)
+        denied.add("trees")
+        self.assertIn("copied: 24 ", self.cluster.tusk("distcp", "--local", "s3://bucket/parts/day=0", "/day", env=env))
+
+    def test_a_key_that_is_no_path_fails_only_its_directory(self):
+        keys = "odd/good/file", "odd/bad/file", "odd/bad/deep/file", "odd/bad//file"
+        listing = "".join(f"<Contents><Key>{key}</Key><Size>1</Size><LastModified>2026-01-01T00:00:00Z</LastModified></Contents>" for key in keys)
+        self.s3.write(keys[0], b"x")
+        env = self.behind(lambda line, forward: (200, {}, f"<ListBucketResult><IsTruncated>false</IsTruncated>{listing}</ListBucketResult>".encode())
+                          if "list-type" in line else forward())
+        done = self.cluster.expect("tusk", "distcp", "--local", "-i", "s3://bucket/odd", "/odd", env=env)
+        self.assertRegex(done.stdout, "copied: 1 .*failed: 1")
+        self.assertIn("odd/bad// cannot be a path", done.stderr)
 
     def test_mistakes_are_named(self):
         self.assertIn("NoSuchBucket", self.cluster.refused("distcp", "s3://missing/x", "/x"))
