@@ -52,6 +52,7 @@ Status VisibleRows::Read(FrameReader& reader, Position end, std::deque<Record>* 
 
 void VisibleRows::BeginRelease(const Released& released) {
   CHECK(wanted_.empty()) << "the rows of one release are all returned before the next release begins";
+  visible_ms_ = released.time_ms;
   for (const Released::Part& part : released.parts) {
     if (part.from < part.to) wanted_[part.stream] = {part.from, part.to};
     extents_.insert(extents_.end(), part.extents.begin(), part.extents.end());
@@ -100,6 +101,7 @@ Result<std::optional<Appended>> VisibleRows::Next() {
       const auto* appended = std::get_if<Appended>(&record);
       if (appended == nullptr || !appended->visible || appended->entries.empty()) continue;
       next = *appended;
+      visible_ms_ = appended->time_ms;
     }
     // What is released in a segment fits its columns, too, wherever it lies.
     if (const int64_t segment = SegmentOf(frames_.position()); std::exchange(checked_segment_, segment) != segment) {

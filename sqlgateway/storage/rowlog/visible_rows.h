@@ -13,6 +13,10 @@
 
 namespace tusk::sql::rowlog {
 
+// The commit of a flush has the visible_ms() of its earliest and latest rows as these transactions, which outlast the segments.
+inline constexpr const char* kEarliestFlushedMark = "tusk.row_log.earliest_ms";
+inline constexpr const char* kLatestFlushedMark = "tusk.row_log.latest_ms";
+
 class VisibleRows {
  public:
   // Of the frames that lie in [from, end). `columns`: the table's, now.
@@ -21,6 +25,8 @@ class VisibleRows {
 
   // The next ones, until the next call; only as many of an append as have become visible. Nothing: there are no more.
   Result<std::optional<Appended>> Next();
+  // When those entries became visible, by the NameNode's clock.
+  int64_t visible_ms() const { return visible_ms_; }
   // No further frame is begun: those that were are given whole.
   void EndSoon() { end_ = frames_.position(); }
   // Once there are no more: behind the last whole frame.
@@ -40,6 +46,7 @@ class VisibleRows {
   const Position limit_;
   Position end_;
   int64_t checked_segment_ = -1;
+  int64_t visible_ms_ = 0;
 
   FrameReader frames_;
   std::deque<Record> records_;  // what is left of the frame at hand

@@ -2,6 +2,7 @@
 
 #include <glog/logging.h>
 
+#include <algorithm>
 #include <chrono>
 #include <thread>
 
@@ -54,6 +55,10 @@ class Flush {
     if (bytes_ == 0 && reached_ - from_ < kMinSkippedBytes) return true;
     CHECK_EQ(changes_.front().folder, folder_) << "the flush position must be committed with the rows of its own table";
     changes_.front().transactions = {{rowlog::kFlushedMark, reached_}};
+    if (bytes_ > 0) {
+      changes_.front().transactions.push_back({rowlog::kEarliestFlushedMark, earliest_ms_});
+      changes_.front().transactions.push_back({rowlog::kLatestFlushedMark, latest_ms_});
+    }
     const Status committed = tables::Commit(files_, changes_, context_.id, context_.user, context_.catalog.format()).status();
     // Unless the commit was refused for certain, the files are the table's, or may be.
     if (committed.code() != Code::kAborted && !IsOutOfSpace(committed)) changes_.clear();
@@ -72,6 +77,8 @@ class Flush {
       if (!upserts && rowlog::HasUpsertsOrDeletes(next->entries))
         return FailedPrecondition("the row log has upserts, but another program has removed the table's primary key");
       has_dead_ |= next->has_dead;
+      earliest_ms_ = std::min(earliest_ms_, rows.visible_ms());
+      latest_ms_ = std::max(latest_ms_, rows.visible_ms());
       if ((bytes_ += next->entries.size()) >= kMaxFlushBytes) rows.EndSoon();
       return next->entries;
     };
@@ -136,6 +143,7 @@ class Flush {
   const Position from_;
   Position reached_ = 0;
   uint64_t bytes_ = 0;
+  int64_t earliest_ms_ = INT64_MAX, latest_ms_ = 0;
   bool has_dead_ = false;
   std::vector<tables::Change> changes_;
 };
