@@ -12,8 +12,8 @@ namespace tusk::sql::dialect {
 namespace {
 
 // In the order of Undo::Kind.
-constexpr std::array<std::string_view, 5> kUndoOptions{"tusk.undrop", "tusk.restore_version", "tusk.restore_time",
-                                                       "tusk.restore_directory", "tusk.purge"};
+constexpr std::array<std::string_view, 6> kUndoOptions{
+    "tusk.undrop", "tusk.restore_version", "tusk.restore_time", "tusk.restore_directory", "tusk.restore_schema", "tusk.purge"};
 
 // The tokens of one statement. Keywords are taken from both ends, and the name remains.
 class UndoText {
@@ -32,6 +32,7 @@ class UndoText {
       return std::nullopt;
     }
     if (!TakeFirst("restore") || rest_.size() < 2) return std::nullopt;
+    if (auto of_schema = RestoreSchemaAsVacuum()) return of_schema;
     TakeFirst("table");
     const std::string_view argument = words_.TextOf(rest_.back());
     rest_ = rest_.first(rest_.size() - 1);
@@ -44,6 +45,16 @@ class UndoText {
   }
 
  private:
+  // A table may be named schema, too, but its statements have other lengths or words.
+  std::optional<std::string> RestoreSchemaAsVacuum() const {
+    const bool has_original = rest_.size() == 6 && words_.Is(rest_[4], "originally");
+    if ((rest_.size() != 4 && !has_original) || !words_.Is(rest_[0], "schema") || !words_.Is(rest_[2], "from"))
+      return std::nullopt;
+    const Sql vacuum("VACUUM ({} {}) {}", SqlName(kUndoOptions[static_cast<size_t>(Undo::Kind::kRestoreSchema)]),
+                     RawSql(words_.TextOf(rest_[3])), RawSql(words_.TextOf(rest_[1])));
+    return has_original ? FormatSql("{}, {}", vacuum, RawSql(words_.TextOf(rest_[5]))) : vacuum.sql();
+  }
+
   bool TakeFirst(std::string_view word) {
     if (rest_.empty() || !words_.Is(rest_.front(), word)) return false;
     rest_ = rest_.subspan(1);
@@ -90,8 +101,10 @@ std::optional<TranslatedStatement> UndoStatement(const PgQuery__VacuumStmt& stat
   if (!undo || statement.is_vacuumcmd == 0) return std::nullopt;
   if (undo->kind == Undo::Kind::kPurge) return TranslatedStatement{"PURGE", std::move(maintain)};
   const char* const tag = undo->kind == Undo::Kind::kUndrop ? "UNDROP" : "RESTORE";
-  if (statement.n_rels == 1 && statement.rels[0]->vacuum_relation->n_va_cols == 0) {
-    maintain.tables = {NameOf(*statement.rels[0]->vacuum_relation->relation)};
+  const bool has_original = undo->kind == Undo::Kind::kRestoreSchema && statement.n_rels == 2;
+  if ((statement.n_rels == 1 || has_original) && statement.rels[0]->vacuum_relation->n_va_cols == 0) {
+    for (size_t i = 0; i < statement.n_rels; ++i)
+      maintain.tables.push_back(NameOf(*statement.rels[i]->vacuum_relation->relation));
   } else {
     context->Refuse(sqlstate::kSyntaxError, std::string(tag) + " takes one name");
   }
@@ -103,7 +116,7 @@ std::optional<Undo> UndoOf(const Maintain& maintain) {
   const auto* const option = std::ranges::find(kUndoOptions, maintain.options[0].first);
   if (option == kUndoOptions.end()) return std::nullopt;
   return Undo{static_cast<Undo::Kind>(option - kUndoOptions.begin()), maintain.tables.empty() ? Name() : maintain.tables[0],
-              maintain.options[0].second};
+              maintain.options[0].second, maintain.tables.empty() ? Name() : maintain.tables.back()};
 }
 
 }  // namespace tusk::sql::dialect

@@ -1,6 +1,7 @@
 // The statements that undo a change:
 //   UNDROP {TABLE | VIEW | MATERIALIZED VIEW | SEQUENCE | SCHEMA} name
 //   RESTORE [TABLE] name {[TO] VERSION AS OF number | [TO] TIMESTAMP AS OF 'time' | FROM 'directory'}
+//   RESTORE SCHEMA name FROM 'directory' [ORIGINALLY name]
 //   PURGE DROPPED
 // Like OPTIMIZE, each is respelled as a VACUUM with a special option, and becomes a Maintain.
 //
@@ -17,11 +18,13 @@
 namespace tusk::sql::dialect {
 
 struct Undo {
-  enum class Kind { kUndrop, kRestoreVersion, kRestoreTime, kRestoreDirectory, kPurge };
+  enum class Kind { kUndrop, kRestoreVersion, kRestoreTime, kRestoreDirectory, kRestoreSchema, kPurge };
   Kind kind = Kind::kUndrop;
   Name name{};
   // The kind of object in lower case, the version, the time or the directory.
   std::string argument{};
+  // The name after ORIGINALLY, and otherwise `name`.
+  Name original{};
 };
 
 // Adds its edits to those that there are, and keeps their order.

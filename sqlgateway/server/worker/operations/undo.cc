@@ -23,20 +23,20 @@ namespace {
 
 int64_t NumberIn(const engine::Cell& cell) { return std::strtoll(cell.value_or("0").c_str(), nullptr, 10); }
 
-Result<tables::SnapshotPtr> VersionToRestore(Work& work, const std::string& folder, const dialect::Undo& undo) {
-  if (undo.kind == dialect::Undo::Kind::kRestoreVersion) {
-    if (undo.argument.empty() || !std::ranges::all_of(undo.argument, text::IsDigit))
-      return Refuse(sqlstate::kSyntaxError, "a version is a whole number, not " + undo.argument);
-    return tables::AtVersion(work.catalog.files(), folder, work.catalog.format(),
-                             std::strtoll(undo.argument.c_str(), nullptr, 10));
-  }
-  TUSK_ASSIGN(const auto rows, warehouse::ReadAllRows(work, FormatSql("SELECT epoch_ms(tusk_input({}, {})), epoch_ms(now())",
-                                                                      SqlString(undo.argument),
-                                                                      SqlString(types::TypeText({types::oid::kTimestampTz})))));
+Result<int64_t> TimeToRestore(Work& work, const std::string& written) {
+  TUSK_ASSIGN(const auto rows,
+              warehouse::ReadAllRows(work, FormatSql("SELECT epoch_ms(tusk_input({}, {})), epoch_ms(now())", SqlString(written),
+                                                     SqlString(types::TypeText({types::oid::kTimestampTz})))));
   const int64_t time_ms = NumberIn(rows.at(0).at(0));
   if (time_ms > NumberIn(rows.at(0).at(1)))
-    return Refuse("22023", undo.argument + " is in the future", "Check the session's time zone.");
-  return tables::AtTime(work.catalog.files(), folder, work.catalog.format(), time_ms);
+    return Refuse("22023", written + " is in the future", "Check the session's time zone.");
+  return time_ms;
+}
+
+Result<int64_t> VersionToRestore(const std::string& written) {
+  if (written.empty() || !std::ranges::all_of(written, text::IsDigit))
+    return Refuse(sqlstate::kSyntaxError, "a version is a whole number, not " + written);
+  return NumberIn(written);
 }
 
 bool IsSameColumn(const tables::Field& a, const tables::Field& b) {
@@ -67,31 +67,8 @@ Status CheckFilesAreKept(Work& work, const warehouse::Target& version, const std
   return OkStatus();
 }
 
-// A sequence that has been restarted would give the numbers of the restored rows again.
-Status AdvanceSequence(Work& work, const dialect::Name& name, const std::string& column, const std::string& rows) {
-  TUSK_ASSIGN(const auto sequence, work.names.Find(name));
-  if (!sequence || !sequence->Is(catalog::Definition::Kind::kSequence)) return OkStatus();
-  TUSK_ASSIGN(const catalog::SequenceRules rules, catalog::RulesOf(sequence->definition->options));
-  if (rules.cycles) return OkStatus();
-  const bool ascends = rules.increment > 0;
-  TUSK_ASSIGN(const auto found,
-              warehouse::ReadAllRows(work, FormatSql("SELECT {}(TRY_CAST({} AS BIGINT)) FROM ({})",
-                                                     RawSql(ascends ? "max" : "min"), SqlName(column), RawSql(rows))));
-  const catalog::SequencePosition last{NumberIn(found.at(0).at(0)), true};
-  if (!found.at(0).at(0) || last.value < rules.lowest || last.value > rules.highest) return OkStatus();
-  const std::string& folder = sequence->definition->location;
-  for (;;) {
-    TUSK_ASSIGN(const catalog::SequencePosition position, warehouse::PositionOf(work.catalog.files(), folder));
-    if (position == last || (ascends ? position.value > last.value : position.value < last.value)) return OkStatus();
-    const Status moved = work.catalog.files().Rename(dfs::JoinDfsPath(folder, catalog::NameOf(position)),
-                                                     dfs::JoinDfsPath(folder, catalog::NameOf(last)), dfs::Existing::kRefuse);
-    if (moved.ok()) work.Notice("the sequence " + name.name + " goes on after " + std::to_string(last.value));
-    if (moved.code() != Code::kNotFound) return moved;
-  }
-}
-
 // Rows that have been removed are written again, so they meet today's constraints, and a concurrent VACUUM cannot take them away.
-Status RestoreVersion(Work& work, const dialect::Undo& undo) {
+Status RestoreVersion(Work& work, const dialect::Undo& undo, std::vector<std::string>* scratch) {
   namespace privilege = catalog::privilege;
   TUSK_ASSIGN(const warehouse::Target target,
               warehouse::OpenForWrite(work, undo.name, privilege::kSelect | privilege::kInsert | privilege::kDelete));
@@ -102,15 +79,21 @@ Status RestoreVersion(Work& work, const dialect::Undo& undo) {
     return Refuse(sqlstate::kNotSupported,
                   "cannot restore " + undo.name.name + ", because a foreign key with an action refers to it",
                   "Drop that key first. Afterwards, add and validate it.");
-  const auto version = VersionToRestore(work, target.relation.folder, undo);
+  const bool is_time = undo.kind == dialect::Undo::Kind::kRestoreTime;
+  TUSK_ASSIGN(const int64_t point, is_time ? TimeToRestore(work, undo.argument) : VersionToRestore(undo.argument));
+  const auto version =
+      (is_time ? tables::AtTime : tables::AtVersion)(work.catalog.files(), target.relation.folder, work.catalog.format(), point);
   if (version.status().code() == Code::kNotFound)
     return Refuse("22023", "cannot restore " + undo.name.name + ": " + version.status().message());
   TUSK_TRY(version.status());
-  const warehouse::Target before{target.relation, *version};
+  warehouse::Target before{target.relation, *version};
   if (!std::ranges::equal(before.snapshot->metadata.fields, metadata.fields, IsSameColumn)) {
     return Refuse(sqlstate::kNotSupported, "cannot restore " + undo.name.name + ", because its columns have changed since",
                   FormatSql("Copy that version with CREATE TABLE ... AS TABLE {}.",
                             SqlName(undo.name.name + "@" + std::to_string(before.snapshot->version))));
+  }
+  if (is_time) {
+    TUSK_ASSIGN(before.snapshot, WithRowsIngestedUntil(work, target, *version, point, scratch));
   }
   warehouse::Written written;
   if (auto lost = FilesOnlyIn(*before.snapshot, *target.snapshot); !lost.empty()) {
@@ -118,9 +101,13 @@ Status RestoreVersion(Work& work, const dialect::Undo& undo) {
     const std::string rows = FormatSql("SELECT {} FROM {}", RawSql(warehouse::ColumnList(metadata)),
                                        RawSql(warehouse::StoredRowsWithScales(work, before, std::move(lost))));
     TUSK_ASSIGN(written, warehouse::WriteRows(work, target, warehouse::FittedRows(target, rows)));
+    // A sequence that has been restarted would give the numbers of the restored rows again.
     for (const tables::Field& field : metadata.fields) {
-      for (const std::string& sequence : warehouse::OwnedSequencesOf(field))
-        TUSK_TRY(AdvanceSequence(work, {target.relation.schema, sequence}, field.name, rows));
+      for (const std::string& name : warehouse::OwnedSequencesOf(field)) {
+        TUSK_ASSIGN(const auto sequence, work.names.Find({target.relation.schema, name}));
+        if (sequence && sequence->Is(catalog::Definition::Kind::kSequence))
+          TUSK_TRY(AdvanceSequence(work, name, *sequence->definition, field.name, rows));
+      }
     }
   }
   std::vector<std::string> removed;
@@ -130,6 +117,27 @@ Status RestoreVersion(Work& work, const dialect::Undo& undo) {
 }
 
 }  // namespace
+
+Status AdvanceSequence(Work& work, const std::string& name, const catalog::Definition& sequence, const std::string& column,
+                       const std::string& rows) {
+  TUSK_ASSIGN(const catalog::SequenceRules rules, catalog::RulesOf(sequence.options));
+  if (rules.cycles) return OkStatus();
+  const bool ascends = rules.increment > 0;
+  TUSK_ASSIGN(const auto found,
+              warehouse::ReadAllRows(work, FormatSql("SELECT {}(TRY_CAST({} AS BIGINT)) FROM ({})",
+                                                     RawSql(ascends ? "max" : "min"), SqlName(column), RawSql(rows))));
+  const catalog::SequencePosition last{NumberIn(found.at(0).at(0)), true};
+  if (!found.at(0).at(0) || last.value < rules.lowest || last.value > rules.highest) return OkStatus();
+  const std::string& folder = sequence.location;
+  for (;;) {
+    TUSK_ASSIGN(const catalog::SequencePosition position, warehouse::PositionOf(work.catalog.files(), folder));
+    if (position == last || (ascends ? position.value > last.value : position.value < last.value)) return OkStatus();
+    const Status moved = work.catalog.files().Rename(dfs::JoinDfsPath(folder, catalog::NameOf(position)),
+                                                     dfs::JoinDfsPath(folder, catalog::NameOf(last)), dfs::Existing::kRefuse);
+    if (moved.ok()) work.Notice("the sequence " + name + " goes on after " + std::to_string(last.value));
+    if (moved.code() != Code::kNotFound) return moved;
+  }
+}
 
 Result<Outcome> RunUndo(Work& work, const dialect::Undo& undo) {
   using Kind = dialect::Undo::Kind;
@@ -142,7 +150,18 @@ Result<Outcome> RunUndo(Work& work, const dialect::Undo& undo) {
     case Kind::kUndrop: TUSK_TRY(Undrop(work, undo.argument, undo.name)); break;
     case Kind::kRestoreDirectory: TUSK_TRY(RestoreFromDirectory(work, undo.name, undo.argument)); break;
     case Kind::kPurge: TUSK_TRY(warehouse::PurgeDropped(work.catalog.files(), work.catalog.warehouse())); break;
-    default: TUSK_TRY(RestoreVersion(work, undo));
+    case Kind::kRestoreSchema:
+      if (!undo.name.schema.empty() || !undo.original.schema.empty())
+        return Refuse(sqlstate::kSyntaxError, "the name of a schema has no dot");
+      TUSK_TRY(RestoreSchema(work, undo.name.name, undo.argument, undo.original.name));
+      break;
+    default: {
+      std::vector<std::string> scratch;
+      const Status restored = RestoreVersion(work, undo, &scratch);
+      // VACUUM deletes those that stay.
+      for (const std::string& path : scratch) (void)work.catalog.files().Delete(path, false, dfs::Trash::kSkip).ok();
+      TUSK_TRY(restored);
+    }
   }
   return Outcome{tag};
 }

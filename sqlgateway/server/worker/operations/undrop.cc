@@ -1,6 +1,7 @@
 // Gives a name again to an object in the trash, or to a table from a backup.
 #include <algorithm>
 #include <set>
+#include <utility>
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
@@ -18,8 +19,10 @@
 #include "sqlgateway/server/worker/marked_commit.h"
 #include "sqlgateway/server/worker/operations/dependents.h"
 #include "sqlgateway/server/worker/operations/undo.h"
+#include "sqlgateway/server/worker/operations/unnamed_schema.h"
 #include "sqlgateway/server/worker/system/view_columns.h"
 #include "sqlgateway/server/worker/table_parts.h"
+#include "sqlgateway/storage/catalog/file_names.h"
 #include "sqlgateway/storage/rowlog/dead_letters.h"
 #include "sqlgateway/storage/tables/keys.h"
 #include "sqlgateway/views/view_options.h"
@@ -43,39 +46,6 @@ Status CheckNameIsFree(Work& work, const dialect::Name& name) {
   TUSK_ASSIGN(const auto taken, work.names.Find(name));
   return taken ? Refuse(sqlstate::kDuplicateTable, "relation \"" + name.name + "\" already exists", "Rename it first.")
                : OkStatus();
-}
-
-Status CommitMoves(Work& work, std::vector<dfs::RenameStep> moves) {
-  TUSK_TRY(CommitWithMarker(work, std::move(moves)));
-  return warehouse::InvalidateDependencyIndex(work.names);
-}
-
-// A view's columns are matched with those of its query by position, and a dropped view has not followed changes of its tables.
-Status CheckViewStillFits(Work& work, const catalog::Relation& view) {
-  const catalog::Definition& stored = *view.definition;
-  const ScopedSearchPath path(work, warehouse::PathOfStoredQuery(view, stored.search_path));
-  TUSK_ASSIGN(const std::vector<types::Field> fields, warehouse::ColumnsOfView(work, stored.text));
-  catalog::Definition today;
-  for (const types::Field& field : fields) AddViewColumn(field.name, field.type, &today);
-  const bool has_star = std::ranges::any_of(dialect::ReferencesIn(stored.text), &dialect::Reference::all_columns);
-  const auto fits = [has_star](const catalog::DefinedColumn& then, const catalog::DefinedColumn& now) {
-    return (then.type.empty() || then.type == now.type) && (!has_star || then.name == now.name);
-  };
-  if (std::ranges::equal(stored.columns, today.columns, fits)) return OkStatus();
-  return Refuse(sqlstate::kInvalidTableDefinition, "cannot undrop " + view.name + ", because its query now returns other columns",
-                "Create it again. Its query was: " + stored.text);
-}
-
-// Enum types and domains may have changed while the table was in the trash.
-Status CheckRowsStillFit(Work& work, const warehouse::Target& table) {
-  for (const tables::Field& field : table.snapshot->metadata.fields) {
-    if (!warehouse::UserTypeOf(field) || table.snapshot->files.empty()) continue;
-    TUSK_ASSIGN(const std::string condition, warehouse::UserTypeCondition(work, field));
-    const std::string rows = warehouse::StoredRows(work, table, table.snapshot->files);
-    TUSK_TRY(
-        warehouse::ReadAllRows(work, FormatSql("SELECT count(*) FROM {} WHERE {}", RawSql(rows), RawSql(condition))).status());
-  }
-  return OkStatus();
 }
 
 // Collects an object with all that belongs to it, and checks what they refer to.
@@ -105,15 +75,129 @@ class Undropper {
   }
 
   Status Commit() {
-    for (const warehouse::StoredText& text : texts_) {
-      for (const dialect::Reference& reference : warehouse::ReferencesOf(text)) TUSK_TRY(CheckReference(text, reference));
-    }
+    TUSK_TRY(CheckReferences());
     for (const catalog::Relation& view : views_) TUSK_TRY(CheckViewStillFits(work_, view));
     for (const warehouse::Target& table : tables_) TUSK_TRY(CheckRowsStillFit(work_, table));
     return CommitMoves(work_, moves_);
   }
 
+  Status CommitSchema(const std::string& schema, const std::string& directory) {
+    moves_.push_back({directory, work_.catalog.FolderOf(schema)});
+    TUSK_ASSIGN(const std::vector<UnnamedObject> objects, ReadObjectsOfSchema(schema, directory));
+    for (const UnnamedObject& object : objects) names_.insert(object.name);
+    for (const UnnamedObject& object : objects) {
+      if (object.table) tables_.push_back({Named(object.name, object.folder), object.table});
+    }
+    for (const warehouse::Target& table : std::vector(tables_)) {
+      for (const auto& partition : warehouse::AttachedPartitionsOf(table.snapshot->metadata)) {
+        const Status added = AddPartitionOf({schema, table.relation.name}, partition.table);
+        if (!added.ok()) return IsMisfit(added) ? KeepsSchemaAway(table.relation.name, added) : added;
+      }
+    }
+    TUSK_TRY(CheckSchema(schema, objects));
+    for (const UnnamedObject& object : objects) {
+      const auto parent = object.table ? warehouse::PartitionParentOf(object.table->metadata) : std::nullopt;
+      if (!parent || names_.contains(*parent)) continue;
+      // The table above has lost this partition, unless its schema was dropped, too.
+      TUSK_ASSIGN(const bool has_schema, work_.names.SchemaExists(parent->schema));
+      if (!has_schema) continue;
+      tables::Metadata metadata = object.table->metadata;
+      warehouse::SetPartitionParent(std::nullopt, &metadata);
+      TUSK_TRY(CommitUnnamedTable(work_, object, std::move(metadata), "UNDROP"));
+      work_.Notice(object.name.name + " is no longer a partition of " + warehouse::QualifiedName(*parent));
+    }
+    return CommitMoves(work_, moves_);
+  }
+
  private:
+  // The owner of a schema may drop it with objects of others, and need not be able to read those.
+  Result<std::vector<UnnamedObject>> ReadObjectsOfSchema(const std::string& schema, const std::string& directory) {
+    std::vector<UnnamedObject> objects;
+    TUSK_ASSIGN(const auto entries, files_.List(directory));
+    for (const dfs::FileStatus& entry : entries) {
+      auto object = ReadUnnamedObject(files_, work_.catalog.format(), schema, entry);
+      const Code code = object.status().code();
+      // A damaged table must not keep the others in the trash.
+      if (code == Code::kPermissionDenied || code == Code::kCorruption || code == Code::kUnimplemented) {
+        const std::string name = catalog::NameOfFile(dfs::PathName(entry.path));
+        names_.insert({schema, name});
+        WarnOfUnchecked(work_, name, object.status());
+        has_unread_ = true;
+        continue;
+      }
+      TUSK_TRY(object.status());
+      if (*object) objects.push_back(std::move(**object));
+    }
+    return objects;
+  }
+
+  // A partition in another schema was dropped with its table, or has returned with that schema.
+  Status AddPartitionOf(const dialect::Name& table, const dialect::Name& partition) {
+    if (names_.contains(partition)) return OkStatus();
+    TUSK_ASSIGN(const auto found, work_.names.FindEvenUnreadable(partition));
+    if (!found || !found->is_table()) return AddPart(partition, true);
+    TUSK_ASSIGN(const tables::SnapshotPtr snapshot, work_.names.SnapshotEvenUnreadable(*found));
+    return warehouse::PartitionParentOf(snapshot->metadata) == table ? OkStatus() : AddPart(partition, true);
+  }
+
+  Status KeepsSchemaAway(const std::string& object, const Status& misfit) const {
+    SqlError error = FromStatus(misfit);
+    error.detail = "The schema cannot return because of its object " + object + ".";
+    error.hint = "Undo that change first. Or move " + moves_.front().from + " to " + work_.catalog.warehouse() +
+                 "/.restored-1 and use RESTORE SCHEMA, which leaves out the views and ties that no longer fit.";
+    return ToStatus(error);
+  }
+
+  Status CheckSchema(const std::string& schema, const std::vector<UnnamedObject>& objects) {
+    ProposedSchema proposed(work_, schema);
+    for (const UnnamedObject& object : objects) {
+      if (!object.table) proposed.Add(object);
+    }
+    for (const warehouse::Target& table : tables_)
+      proposed.Add(
+          {.name = {table.relation.schema, table.relation.name}, .table = table.snapshot, .folder = table.relation.folder});
+    TUSK_TRY(CheckReferences());
+    for (const UnnamedObject& object : objects) {
+      const Status fits = CheckObjectOfSchema(object);
+      if (fits.ok()) continue;
+      if (!IsMisfit(fits) && !IsUnreadable(fits)) return fits;
+      const bool may_need_unread = has_unread_ && FromStatus(fits).code == sqlstate::kUndefinedTable;
+      if (!IsUnreadable(fits) && !may_need_unread) return KeepsSchemaAway(object.name.name, fits);
+      WarnOfUnchecked(work_, object.name.name, fits);
+    }
+    for (const warehouse::Target& table : tables_) {
+      if (table.relation.schema != schema) TUSK_TRY(CheckRowsStillFit(work_, table));
+    }
+    return OkStatus();
+  }
+
+  Status CheckObjectOfSchema(UnnamedObject object) {
+    const auto collect = [this](const warehouse::StoredText* stored) {
+      if (stored->role != warehouse::StoredText::Role::kPartitionParent) texts_.push_back(*stored);
+    };
+    texts_.clear();
+    if (object.definition) warehouse::EditTexts(&*object.definition, collect);
+    if (object.table) {
+      tables::Metadata metadata = object.table->metadata;
+      warehouse::EditTexts(&metadata, collect);
+    }
+    TUSK_TRY(CheckReferences());
+    if (object.Is(catalog::Definition::Kind::kSequence)) {
+      TUSK_ASSIGN(const bool has_position, files_.Exists(object.definition->location));
+      if (!has_position)
+        return Refuse(sqlstate::kUndefinedTable, "the position of the sequence " + object.name.name + " is gone");
+    }
+    TUSK_TRY(CheckQueryStillFits(work_, object));
+    return object.table ? CheckRowsStillFit(work_, {Named(object.name, object.folder), object.table}) : OkStatus();
+  }
+
+  Status CheckReferences() {
+    for (const warehouse::StoredText& text : texts_) {
+      for (const dialect::Reference& reference : warehouse::ReferencesOf(text)) TUSK_TRY(CheckReference(text, reference));
+    }
+    return OkStatus();
+  }
+
   catalog::Relation Named(const dialect::Name& name, const std::string& folder = {}) const {
     return {.schema = name.schema, .name = name.name, .owner = work_.state.user, .folder = folder};
   }
@@ -159,13 +243,18 @@ class Undropper {
   Status CheckReference(const warehouse::StoredText& text, const dialect::Reference& reference) {
     using Role = warehouse::StoredText::Role;
     dialect::Name name = reference.name;
-    if (text.role == Role::kColumnType) {
+    if (text.role == Role::kColumnType || (text.role == Role::kDomainBase && reference.kind == dialect::Reference::Kind::kType)) {
       name.name.insert(0, catalog::kTypeFile);
-    } else if (reference.kind != dialect::Reference::Kind::kRelation || names_.contains(name)) {
+    } else if (reference.kind != dialect::Reference::Kind::kRelation) {
       return OkStatus();
     }
-    if (name.schema.empty() || name.schema == "pg_catalog" || name.schema == "information_schema") return OkStatus();
-    TUSK_ASSIGN(const auto found, work_.names.Find(name));
+    if (names_.contains(name) || name.schema.empty() || name.schema == "pg_catalog" || name.schema == "information_schema")
+      return OkStatus();
+    TUSK_ASSIGN(auto found, work_.names.Find(name));
+    // Such a name stands for an earlier version of a table.
+    if (const size_t at = name.name.rfind('@'); !found && at != std::string::npos) {
+      TUSK_ASSIGN(found, work_.names.Find({name.schema, name.name.substr(0, at)}));
+    }
     if (!found)
       return Refuse(sqlstate::kUndefinedTable,
                     "it depends on " + warehouse::QualifiedName(reference.name) + ", which does not exist",
@@ -187,6 +276,7 @@ class Undropper {
   std::vector<warehouse::StoredText> texts_;
   std::vector<catalog::Relation> views_;
   std::vector<warehouse::Target> tables_;
+  bool has_unread_ = false;
 };
 
 Status UndropSchema(Work& work, const dialect::Name& name) {
@@ -198,7 +288,7 @@ Status UndropSchema(Work& work, const dialect::Name& name) {
   TUSK_ASSIGN(const auto found, warehouse::FindDropped(work.catalog.files(), place));
   // A directory without a mark only holds the schema's dropped tables.
   if (found.empty() || found.front().time_ms == 0) return NotInTrash("schema", name.name);
-  return CommitMoves(work, {{found.front().file.path, place}});
+  return Undropper(work, found.front().time_ms).CommitSchema(name.name, found.front().file.path);
 }
 
 // The original may still exist, and its sequences and its place among partitions are not the copy's.
@@ -222,6 +312,39 @@ Status DetachCopy(Work& work, tables::Metadata* metadata) {
 }
 
 }  // namespace
+
+Status CommitMoves(Work& work, std::vector<dfs::RenameStep> moves) {
+  TUSK_TRY(CommitWithMarker(work, std::move(moves)));
+  return warehouse::InvalidateDependencyIndex(work.names);
+}
+
+// A view's columns are matched with those of its query by position, and a dropped view has not followed changes of its tables.
+Status CheckViewStillFits(Work& work, const catalog::Relation& view) {
+  const catalog::Definition& stored = *view.definition;
+  const ScopedSearchPath path(work, warehouse::PathOfStoredQuery(view, stored.search_path));
+  TUSK_ASSIGN(const std::vector<types::Field> fields, warehouse::ColumnsOfView(work, stored.text));
+  catalog::Definition today;
+  for (const types::Field& field : fields) AddViewColumn(field.name, field.type, &today);
+  const bool has_star = std::ranges::any_of(dialect::ReferencesIn(stored.text), &dialect::Reference::all_columns);
+  const auto fits = [has_star](const catalog::DefinedColumn& then, const catalog::DefinedColumn& now) {
+    return (then.type.empty() || then.type == now.type) && (!has_star || then.name == now.name);
+  };
+  if (std::ranges::equal(stored.columns, today.columns, fits)) return OkStatus();
+  return Refuse(sqlstate::kInvalidTableDefinition, "cannot undrop " + view.name + ", because its query now returns other columns",
+                "Create it again. Its query was: " + stored.text);
+}
+
+// Enum types and domains may have changed while the table was in the trash.
+Status CheckRowsStillFit(Work& work, const warehouse::Target& table) {
+  for (const tables::Field& field : table.snapshot->metadata.fields) {
+    if (!warehouse::UserTypeOf(field) || table.snapshot->files.empty()) continue;
+    TUSK_ASSIGN(const std::string condition, warehouse::UserTypeCondition(work, field));
+    const std::string rows = warehouse::StoredRows(work, table, table.snapshot->files);
+    TUSK_TRY(
+        warehouse::ReadAllRows(work, FormatSql("SELECT count(*) FROM {} WHERE {}", RawSql(rows), RawSql(condition))).status());
+  }
+  return OkStatus();
+}
 
 Status Undrop(Work& work, const std::string& noun, const dialect::Name& name) {
   if (noun == "schema") return UndropSchema(work, name);

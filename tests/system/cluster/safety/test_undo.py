@@ -1,4 +1,5 @@
 """UNDROP, RESTORE and PURGE DROPPED, as an ordinary user of a new cluster."""
+import json
 import unittest
 
 import pytest
@@ -66,6 +67,33 @@ class Undo(unittest.TestCase):
         self.assertEqual(self.sql("UNDROP MATERIALIZED VIEW s.total", "UNDROP TABLE s.p", "TABLE s.p"), ["1"])
         wait_until(lambda: self.sql("TABLE s.total") == ["12"], "the view follows its table")
 
+    def test_a_schema_returns_only_if_its_objects_fit(self):
+        self.sql("CREATE TYPE size AS ENUM ('s')", "CREATE TABLE items (cost int, price int)", "INSERT INTO items VALUES (40, 100)")
+        for kind in "VIEW", "MATERIALIZED VIEW":
+            self.sql("CREATE SCHEMA r", f"CREATE {kind} r.items AS TABLE items", "CREATE VIEW r.above AS TABLE r.items", "DROP SCHEMA r CASCADE",
+                     "ALTER TABLE items RENAME TO kept")
+            self.refused("42P01", "UNDROP SCHEMA r")
+            self.refused("42P16", "CREATE TABLE items (price int, stock int)", "UNDROP SCHEMA r")
+            self.assertEqual(self.sql("DROP TABLE items", "ALTER TABLE kept RENAME TO items", "UNDROP SCHEMA r", "SELECT price FROM r.above",
+                                      "DROP SCHEMA r CASCADE"), ["100"])
+        self.sql("CREATE SCHEMA r", "CREATE DOMAIN r.small AS size", "CREATE TABLE r.shirts (id serial, s r.small)", "INSERT INTO r.shirts (s) VALUES ('s')",
+                 "DROP SCHEMA r CASCADE")
+        self.refused("22P02", "ALTER TYPE size RENAME VALUE 's' TO 'm'", "UNDROP SCHEMA r")
+        self.assertEqual(self.sql("ALTER TYPE size ADD VALUE 's'", "UNDROP SCHEMA r", "TABLE r.shirts"), ["1|s"])
+
+    def test_a_schema_returns_with_partitions_elsewhere_and_with_the_objects_of_others(self):
+        self.sql("CREATE SCHEMA up", "CREATE SCHEMA down", "CREATE TABLE up.p (n int) PARTITION BY LIST (n)", "GRANT ALL ON SCHEMA up TO bob",
+                 "CREATE TABLE down.p1 PARTITION OF up.p FOR VALUES IN (1)", "INSERT INTO up.p VALUES (1)")
+        self.assertEqual(self.sql("DROP SCHEMA up CASCADE", "UNDROP SCHEMA up", "TABLE up.p"), ["1"])
+        self.assertEqual(self.sql("DROP SCHEMA up, down CASCADE", "UNDROP SCHEMA down", "UNDROP SCHEMA up", "TABLE up.p"), ["1"])
+        self.assertEqual(self.sql("DROP SCHEMA down CASCADE", "UNDROP SCHEMA down", "DROP TABLE up.p", "TABLE down.p1"), ["1"])
+        self.cluster.sql("bob", "CREATE TABLE own AS SELECT 'a' AS e", "CREATE VIEW up.v AS TABLE own", "CREATE VIEW up.shown AS TABLE own",
+                         "REVOKE ALL ON own, up.v FROM PUBLIC", "GRANT SELECT ON up.shown TO ann")
+        warnings = self.cluster.psql("ann", "DROP SCHEMA up CASCADE", "UNDROP SCHEMA up").stderr
+        for view in "v", "shown":
+            self.assertIn(f"cannot check whether {view} still fits", warnings)
+        self.assertEqual(self.cluster.sql("bob", "TABLE up.v"), "a")
+
     def test_a_sorted_table_returns_with_its_unflushed_rows(self):
         def tablets(command):
             return self.cluster.tusk("tablets", *command.split(), user="ann")
@@ -94,6 +122,40 @@ class Undo(unittest.TestCase):
         self.refused("22023", "RESTORE r VERSION AS OF 999")
         self.refused("23514", "TRUNCATE r", "ALTER TABLE r ADD CHECK (id > 1)", "RESTORE r VERSION AS OF 1")
         self.refused("0A000", "ALTER TABLE r DROP doc", "RESTORE r VERSION AS OF 1")
+
+
+class IngestedRows(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.cluster = cls.enterClassContext(LocalCluster("--ingest", "--no-console", "--set", "ingest.move_interval=1h", nodes=1))
+
+    def load(self, table, *rows):
+        """Returns a time at which the rows were visible, without a query that would flush them."""
+        self.cluster.tusk("ingest", "load", table, "-", stdin="".join(json.dumps(row) + "\n" for row in rows), user="ann")
+        return self.cluster.sql("ann", "SELECT now()")
+
+    def rows_at(self, table, time):
+        return self.cluster.sql("ann", f"RESTORE TABLE {table} TO TIMESTAMP AS OF '{time}'", f"TABLE {table} ORDER BY 1").split()
+
+    def test_a_time_has_the_rows_that_were_visible_then(self):
+        empty = self.cluster.sql("ann", "CREATE TABLE events (n int)", "SELECT now()")
+        first, second = self.load("events", {"n": 1}), self.load("events", {"n": 2})
+        self.cluster.sql("ann", "DELETE FROM events")
+        deleted = self.cluster.sql("ann", "SELECT now()")
+        self.load("events", {"n": 3})
+        for time, rows in (first, ["1"]), (second, ["1", "2"]), (deleted, []), (empty, []), (first, ["1"]):
+            self.assertEqual(self.rows_at("events", time), rows)
+        self.cluster.tusk("dfs", "-rm", "-r", "/user/tusk/warehouse/public/events/_row_log", user="ann")
+        self.assertEqual(self.rows_at("events", second), ["1", "2"])
+        self.assertEqual(self.rows_at("events", deleted), [])
+        self.assertRegex(self.cluster.psql("ann", f"RESTORE events TIMESTAMP AS OF '{first}'").stderr, r"(?s)22023.*TO VERSION AS OF \d+")
+
+    def test_upserts_and_deletes_count_until_the_time(self):
+        self.cluster.sql("ann", "CREATE TABLE keyed (id int PRIMARY KEY, n int) WITH (enforce_keys = false)", "INSERT INTO keyed VALUES (1, 0), (2, 0)")
+        first = self.load("keyed", {"id": 1, "n": 5, "_CHANGE_TYPE": "UPSERT"})
+        second = self.load("keyed", {"id": 2, "_CHANGE_TYPE": "DELETE"}, {"id": 3, "n": 7})
+        self.assertEqual(self.rows_at("keyed", first), ["1|5", "2|0"])
+        self.assertEqual(self.rows_at("keyed", second), ["1|5", "3|7"])
 
 
 class Expiry(unittest.TestCase):
