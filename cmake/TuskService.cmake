@@ -35,7 +35,8 @@ tusk_unit(collect "agent for logs" SECTION 1 "SupplementaryGroups=adm systemd-jo
 tusk_unit(tasktracker "TaskTracker: runs tasks" OOMPolicy=continue ProtectHome=read-only)
 
 install(DIRECTORY ${tusk_units}/ DESTINATION /lib/systemd/system COMPONENT tusk EXCLUDE_FROM_ALL)
-install(FILES ${packaging}/tusk.target DESTINATION /lib/systemd/system COMPONENT tusk EXCLUDE_FROM_ALL)
+install(FILES ${packaging}/tusk.target ${packaging}/tusk-backup.service ${packaging}/tusk-backup.timer
+  DESTINATION /lib/systemd/system COMPONENT tusk EXCLUDE_FROM_ALL)
 install(FILES ${packaging}/tusk.toml DESTINATION /etc/tusk COMPONENT tusk EXCLUDE_FROM_ALL)
 install(FILES ${packaging}/tusk.default DESTINATION /etc/default RENAME tusk PERMISSIONS OWNER_READ OWNER_WRITE COMPONENT tusk EXCLUDE_FROM_ALL)
 install(PROGRAMS ${packaging}/container/run_node DESTINATION lib/tusk COMPONENT tusk EXCLUDE_FROM_ALL)

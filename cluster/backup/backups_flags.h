@@ -13,8 +13,9 @@ struct BackupsFlags {
   // "files", "coordinator" and "scheduler"; none stands for all.
   std::vector<std::string> parts;
   bool is_full = false, is_local = false, is_job = false, json = false;
+  bool is_new_cluster = false, is_trial = false, is_forced = false, verifies = false;
   uint32_t maps = 20, keep = 1;
-  std::string queue, older_than, path, table, to;
+  std::string queue, older_than, path, table, to, key_file, token_file, ca_file;
 };
 
 // Returns the exit code if there is nothing more to do.

@@ -1,5 +1,6 @@
 #include "cluster/cli/command.h"
 
+#include "cluster/backup/settings.h"
 #include "cluster/console/protocol/settings.h"
 #include "common/cli/command_line.h"
 #include "common/login/settings.h"
@@ -35,7 +36,7 @@ config::Config::Schema AllSettings() {
           tablets::kTabletSettings, flow::kSchedulerSettings,    console::kConsoleSettings,
           s3::kS3Settings,          dfs::kUndoSettings,          sql::kAutovacuumSettings,
           sql::kViewSettings,       sql::kMetastoreSettings,     login::kLoginSettings,
-          mr::kJavaSettings,        tablets::kHbaseSettings};
+          mr::kJavaSettings,        tablets::kHbaseSettings,     backup::kBackupSettings};
 }
 
 std::optional<int> ParseDaemon(const Command& command, const Arguments& arguments) {

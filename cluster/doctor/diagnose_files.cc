@@ -132,6 +132,22 @@ void DiagnoseNode(const boost::json::object& node, const ClusterFacts& facts, st
   }
 }
 
+void DiagnoseBackups(const boost::json::object& status, std::vector<Finding>* findings) {
+  const std::string state = text::TextOf(status, "backup_state"), newest = "the backup " + text::TextOf(status, "backup_id");
+  if (state == "partial") {
+    findings->push_back(
+        {Severity::kWarning, "backup-partial", newest, "lacks files", "no DataNode could read them", "tusk fsck /"});
+  } else if (state == "damaged") {
+    findings->push_back({Severity::kWarning, "backup-damaged", newest, "is damaged", "its repository has lost or changed bytes",
+                         "tusk backups create REPOSITORY    (it copies those files again)"});
+  }
+  if (!text::FlagOf(status, "backup_is_old")) return;
+  const std::string age = FormatDuration(std::chrono::milliseconds(text::WholeOf(status, "backup_age_ms")));
+  findings->push_back({Severity::kWarning, "backup-old", "the cluster", "has had no complete backup for " + age,
+                       "its backups fail, or no longer run (backup.max_age)",
+                       "tusk backups run    (if it needs none: tusk dfs -setfattr -x trusted.tusk.backup /)"});
+}
+
 }  // namespace
 
 void DiagnoseFiles(const ClusterFacts& facts, std::vector<Finding>* findings) {
@@ -139,6 +155,7 @@ void DiagnoseFiles(const ClusterFacts& facts, std::vector<Finding>* findings) {
   if (found == facts.statuses.end()) return;
   const auto& status = text::ObjectOf(&found->second);
   DiagnoseDirectories(status, findings);
+  DiagnoseBackups(status, findings);
   const auto& nodes = text::ListOf(status, "nodes");
   if (std::ranges::none_of(nodes, [](const auto& node) { return text::FlagOf(text::ObjectOf(&node), "live"); })) {
     findings->push_back({Severity::kCritical, "no-datanode", "the DFS", "has no live DataNode: nothing can be stored",

@@ -6,6 +6,8 @@
 
 #include "common/base/json_writer.h"
 #include "common/base/version.h"
+#include "dfs/namenode/namespace/xattrs.h"
+#include "dfs/protocol/backup_marks.h"
 
 namespace tusk::dfs::namenode {
 namespace {
@@ -58,6 +60,12 @@ void AddNamesystemAttributes(const Core& core, JsonWriter& json) {
   json.Add("FilesTotal", meta.files + meta.directories, "BlocksTotal", meta.blocks);
   json.Add("MissingBlocks", core.blocks.missing(), "UnderReplicatedBlocks", core.blocks.under_replicated());
   json.Add("NumLiveDataNodes", nodes.live(), "NumDeadDataNodes", nodes.dead());
+}
+
+std::optional<BackupRecord> RecordOfBackups(const Core& core) {
+  const View& view = core.state->view();
+  const auto root = FindInode(view, kRootInode);
+  return root && root->has_xattrs ? FindBackupRecord(FindXattrs(view, kRootInode, *root)) : std::nullopt;
 }
 
 }  // namespace
@@ -115,6 +123,11 @@ std::string StatusJson(const Core& core, const RecentEvents& events, int64_t sta
     json.Add("capacity_bytes", space.capacity, "used_bytes", space.used, "remaining_bytes", space.remaining);
     json.Add("safe_mode", core.safe_mode.on(), "safe_mode_reason", core.safe_mode.reason());
     json.Add("awaits_confirmation", core.safe_mode.awaits_confirmation(), "unknown_replicas", core.blocks.orders.Retained());
+    if (const auto backup = RecordOfBackups(core)) {
+      const int64_t now_ms = core.clock.WallMillis();
+      json.Add("backup_id", backup->id, "backup_state", backup->state, "backup_age_ms", backup->AgeMs(now_ms), "backup_is_old",
+               backup->IsOld(now_ms));
+    }
     json.Array("refused_datanodes", core.refused.Current(core.clock.Now()), [&](const RefusedNodes::Refusal& refusal) {
       json.Object("name", refusal.node.name, "host", refusal.node.host, "reason", refusal.reason);
     });
@@ -160,6 +173,10 @@ Gauges::Gauges(observe::Metrics& m)
       unknown_(m.Gauge("tusk_namenode_unknown_replicas", "Replicas that are newer than its directory, and are being kept.")),
       refused_(m.Gauge("tusk_namenode_refused_datanodes", "DataNodes that ask to join and are refused.")),
       leases_(m.Gauge("tusk_namenode_open_files", "Files being written.")),
+      backup_age_(m.Gauge("tusk_namenode_backup_age_seconds", "Age of the newest complete backup; 0 if none was ever tried.")),
+      backup_old_(m.Gauge("tusk_namenode_backup_old", "1 if that age is above backup.max_age.")),
+      backup_partial_(m.Gauge("tusk_namenode_backup_partial", "1 if the newest backup lacks files that could not be read.")),
+      backup_damaged_(m.Gauge("tusk_namenode_backup_damaged", "1 if the newest backup was verified and found damaged.")),
       batches_(m.Counter("tusk_namenode_apply_batches_total", "Batches of log entries applied.")),
       entries_(m.Counter("tusk_namenode_applied_entries_total", "Log entries applied since the start.")) {}
 
@@ -202,6 +219,12 @@ void Gauges::Update(const Core& core) {
   set(unknown_, core.blocks.orders.Retained());
   set(refused_, core.refused.Current(core.clock.Now()).size());
   set(leases_, core.leases.files());
+  const int64_t now_ms = core.clock.WallMillis();
+  const BackupRecord backup = RecordOfBackups(core).value_or(BackupRecord{now_ms});
+  backup_age_.Set(static_cast<double>(backup.AgeMs(now_ms)) / 1000);
+  set(backup_old_, backup.IsOld(now_ms) ? 1 : 0);
+  set(backup_partial_, backup.state == "partial" ? 1 : 0);
+  set(backup_damaged_, backup.state == "damaged" ? 1 : 0);
 }
 
 }  // namespace tusk::dfs::namenode

@@ -54,6 +54,10 @@ class Gauges {
   observe::Gauge& unknown_;
   observe::Gauge& refused_;
   observe::Gauge& leases_;
+  observe::Gauge& backup_age_;
+  observe::Gauge& backup_old_;
+  observe::Gauge& backup_partial_;
+  observe::Gauge& backup_damaged_;
   observe::Counter& batches_;
   observe::Counter& entries_;
 };

@@ -47,6 +47,7 @@ PUBLIC_PATHS = (
     "mapreduce/distcp/location.h",
     "mapreduce/distcp/options.h",
     "mapreduce/distcp/parallel.h",
+    "mapreduce/distcp/webhdfs_login.h",
     "mapreduce/distcp/work_job.h",
     "sqlgateway/storage/catalog/catalog.h",
     "sqlgateway/storage/catalog/file_names.h",

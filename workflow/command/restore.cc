@@ -8,6 +8,18 @@
 
 namespace tusk::flow {
 
+Result<std::vector<std::string>> PauseAllFlows(ExportedFlows* flows) {
+  State state;
+  TUSK_TRY(state.Apply(flows->state));
+  std::vector<std::string> names;
+  for (auto& [name, record] : state.flows) {
+    if (!record.paused) names.push_back(name);
+    record.paused = true;
+  }
+  flows->state = state.Snapshot();
+  return names;
+}
+
 Status RestoreScheduler(const ExportedFlows& flows, const std::string& directory) {
   constexpr coordination::Term kFirstTerm = 1;
   State state;

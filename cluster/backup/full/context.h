@@ -22,6 +22,8 @@ struct Context {
   dfs::BackupCalls& calls;
   Place place;
   Repository& repository;
+  // A segment of the index ends once it has so many files and blocks.
+  size_t segment_items = 20'000;
 
   bool Wants(const std::string& part) const { return flags.parts.empty() || std::ranges::count(flags.parts, part) > 0; }
 };

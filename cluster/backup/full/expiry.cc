@@ -3,19 +3,38 @@
 #include <algorithm>
 #include <set>
 
-#include "common/base/clock.h"
 #include "common/base/try.h"
 #include "common/base/units.h"
 
 namespace tusk::cluster::backup {
 namespace {
 
-Result<Index> IndexSoFar(Repository& repository, const Backup& backup) {
-  if (backup.state == Backup::State::kComplete) return repository.ReadIndex(backup);
-  const Result<std::string> bytes = repository.objects().Get(ObjectName(backup.id, kIndexObject), UINT64_MAX);
-  if (bytes.status().code() == Code::kNotFound && backup.state == Backup::State::kUnfinished) return Index();
-  TUSK_TRY(bytes.status());
-  return DecodeIndex(*bytes);
+// It does not read the packs.
+Result<bool> IsSound(Repository& repository, const Backup& backup) {
+  if (!backup.is_restorable() || backup.check == Backup::Check::kDamaged) return false;
+  const Result<Index> index = repository.ReadIndex(backup);
+  if (index.status().code() == Code::kCorruption) return false;
+  TUSK_TRY(index.status());
+  TUSK_ASSIGN(const ObjectSizes packs, repository.ListPacks(index->packs));
+  return std::ranges::all_of(index->packs, [&](const PackUse& use) { return IsPackUsable(packs, use.pack, use.end); });
+}
+
+Result<ExpiryChoice> ChooseByName(Repository& repository, const std::vector<Backup>& backups, const BackupsFlags& flags) {
+  const auto chosen = std::ranges::find(backups, ParseId(flags.backup).value_or(-1), &Backup::id);
+  if (chosen == backups.end()) return NotFound("the repository has no backup " + flags.backup + "; see `tusk backups list`");
+  const ExpiryChoice choice{{chosen->id}};
+  if (flags.is_forced || chosen->state != Backup::State::kComplete) return choice;
+  TUSK_ASSIGN(const bool is_sound, IsSound(repository, *chosen));
+  if (!is_sound) return choice;
+  for (const Backup& other : backups) {
+    if (other.id == chosen->id || other.origin.line != chosen->origin.line || other.state != Backup::State::kComplete) continue;
+    if (chosen->check == Backup::Check::kIntact && other.check != Backup::Check::kIntact) continue;
+    TUSK_ASSIGN(const bool is_replacement, IsSound(repository, other));
+    if (is_replacement) return choice;
+  }
+  return FailedPrecondition(
+      "the backup " + flags.backup +
+      " is the last one of its cluster that is known to be intact; take and verify another one, or add --force");
 }
 
 Result<std::set<std::string>> NeededPacks(Repository& repository, const std::set<BackupId>& expired) {
@@ -25,13 +44,14 @@ Result<std::set<std::string>> NeededPacks(Repository& repository, const std::set
     if (expired.contains(backup.id)) continue;
     // A backup that is based on this one may have been missed.
     if (backup.state == Backup::State::kExpired) return Aborted("another `tusk backups expire` is running; try again afterwards");
-    const Result<Index> index = IndexSoFar(repository, backup);
+    const Result<Index> index = repository.ReadIndex(backup);
+    if (index.status().code() == Code::kNotFound) continue;
     TUSK_TRY(index.status().WithContext("cannot tell which data the backup " + IdText(backup.id) +
                                         " needs (if it is lost, expire it with --backup)"));
-    ForEachExtent(index->entries, [&packs](const Entry&, const Extent& extent) { packs.insert(extent.pack); });
+    for (const PackUse& use : index->packs) packs.insert(use.pack);
   }
   std::set<std::string> names;
-  for (const PackId pack : packs) names.insert(ObjectName(pack));
+  for (const PackId pack : packs) names.insert({ObjectName(pack), ObjectName(pack, kDamagedSuffix)});
   return names;
 }
 
@@ -52,35 +72,27 @@ Result<uint64_t> DeleteUnneeded(Objects& objects, BackupId id, const std::set<st
 
 }  // namespace
 
-std::vector<BackupId> ChooseExpired(const std::vector<Backup>& backups, size_t keep, int64_t before_ms) {
-  std::vector<BackupId> ids;
-  size_t newer_complete = 0;
-  for (auto backup = backups.rbegin(); backup != backups.rend(); ++backup) {
-    if (backup->state == Backup::State::kExpired) continue;
-    const bool is_old = newer_complete >= keep && backup->id < before_ms;
-    if (is_old || (backup->state == Backup::State::kUnfinished && newer_complete > 0)) ids.push_back(backup->id);
-    if (backup->state == Backup::State::kComplete) ++newer_complete;
-  }
-  std::ranges::reverse(ids);
-  return ids;
-}
-
-Result<std::vector<BackupId>> BackupsToExpire(Repository& repository, const BackupsFlags& flags) {
+Result<ExpiryChoice> BackupsToExpire(Repository& repository, const BackupsFlags& flags, int64_t now_ms) {
   TUSK_ASSIGN(const std::vector<Backup> backups, repository.List());
   if (backups.empty()) return NotFound(flags.repository + " has no backups");
-  if (!flags.backup.empty()) {
-    const std::optional<BackupId> id = ParseId(flags.backup);
-    if (id && std::ranges::count(backups, *id, &Backup::id) > 0) return std::vector{*id};
-    return NotFound("the repository has no backup " + flags.backup + "; see `tusk backups list`");
+  // No backup must be marked by a run that cannot go on.
+  for (const Backup& backup : backups) {
+    if (backup.is_restorable()) TUSK_TRY(repository.CheckKey(backup));
   }
-  // Good backups must not give way to a broken one.
-  TUSK_ASSIGN(const Backup newest, repository.Choose(""));
-  TUSK_ASSIGN(const Index index, repository.ReadIndex(newest));
-  TUSK_TRY(repository.UnlessExpired(newest.id, repository.CheckPacks(index.entries)));
-  if (flags.older_than.empty()) return ChooseExpired(backups, flags.keep, INT64_MAX);
-  TUSK_ASSIGN(const std::chrono::milliseconds age, ParseDuration(flags.older_than));
-  // This machine's clock may be ahead, and there may be no cluster to ask, so ages count back from the newest backup.
-  return ChooseExpired(backups, flags.keep, std::min(Clock::System().WallMillis(), newest.id) - age.count());
+  if (!flags.backup.empty()) return ChooseByName(repository, backups, flags);
+  std::set<BackupId> sound;
+  for (const Backup& backup : backups) {
+    TUSK_ASSIGN(const bool is_sound, IsSound(repository, backup));
+    if (is_sound) sound.insert(backup.id);
+  }
+  if (sound.empty())
+    return FailedPrecondition("no backup in " + flags.repository + " is finished and undamaged, so none expires; take a new one");
+  Retention retention{.keep = flags.keep, .now_ms = now_ms};
+  if (!flags.older_than.empty()) {
+    TUSK_ASSIGN(const std::chrono::milliseconds age, ParseDuration(flags.older_than));
+    retention.age_ms = age.count();
+  }
+  return ChooseExpired(backups, sound, retention);
 }
 
 Result<uint64_t> Expire(Repository& repository, const std::vector<BackupId>& ids) {

@@ -3,6 +3,15 @@
 #include "common/base/try.h"
 
 namespace tusk::cluster::backup {
+namespace {
+
+const char* StateWord(const Backup& backup, bool has_summary) {
+  if (backup.state == Backup::State::kUnfinished) return "unfinished";
+  if (!has_summary || backup.check == Backup::Check::kDamaged) return "damaged";
+  return backup.state == Backup::State::kPartial ? "partial" : "complete";
+}
+
+}  // namespace
 
 Result<std::vector<ListedBackup>> ListRepository(Repository& repository, const std::string& name) {
   TUSK_ASSIGN(const std::vector<Backup> backups, repository.List());
@@ -10,11 +19,10 @@ Result<std::vector<ListedBackup>> ListRepository(Repository& repository, const s
   std::vector<ListedBackup> listed;
   for (const Backup& backup : backups) {
     if (backup.state == Backup::State::kExpired) continue;
-    const Result<std::string> summary =
-        backup.state == Backup::State::kComplete ? repository.Read(backup, kSummaryObject) : Corruption("");
+    const Result<std::string> summary = backup.is_restorable() ? repository.ReadSummary(backup) : Corruption("");
     if (summary.status().code() != Code::kCorruption) TUSK_TRY(summary.status());
-    const char* const state = backup.state == Backup::State::kUnfinished ? "unfinished" : summary.ok() ? "complete" : "damaged";
-    listed.push_back({backup.id, state, summary.ok() ? *summary : ""});
+    listed.push_back({backup.id, StateWord(backup, summary.ok()), summary.ok() ? *summary : "", backup.origin.cluster_id,
+                      backup.check == Backup::Check::kIntact, !backup.origin.key.empty()});
   }
   return listed;
 }

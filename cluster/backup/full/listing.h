@@ -12,9 +12,11 @@ namespace tusk::cluster::backup {
 
 struct ListedBackup {
   BackupId id = 0;
-  // "complete", "unfinished" or "damaged".
+  // "complete", "partial", "unfinished" or "damaged".
   std::string state{};
   std::string summary{};
+  uint64_t cluster_id = 0;
+  bool is_verified = false, is_encrypted = false;
 };
 
 // The oldest comes first. `name` is the repository as the user has written it.

@@ -117,7 +117,7 @@ Result<std::unique_ptr<Objects>> OpenObjects(const Place& place, std::shared_ptr
   // A backup has the data of all users, and so has a restored directory.
   ::umask(S_IRWXG | S_IRWXO);
   if (place.server.empty()) return std::unique_ptr<Objects>(std::make_unique<LocalObjects>(place.path));
-  TUSK_ASSIGN(auto store, mr::distcp::OpenStore(place.server, std::move(own), place.account));
+  TUSK_ASSIGN(auto store, mr::distcp::OpenStore(place.server, std::move(own), place.account, place.login));
   return std::unique_ptr<Objects>(std::make_unique<RemoteObjects>(std::move(store), place.path));
 }
 

@@ -14,6 +14,7 @@
 #include "common/base/try.h"
 #include "common/s3/account.h"
 #include "dfs/client/file_system.h"
+#include "mapreduce/distcp/webhdfs_login.h"
 
 namespace tusk::cluster::backup {
 
@@ -34,11 +35,19 @@ class Objects {
   virtual Status Delete(const std::string& name) = 0;
 };
 
+// Whether a read has failed over the object itself, so that it is no use to try again.
+inline bool IsLossOfObject(const Status& read) {
+  return read.code() == Code::kNotFound || read.code() == Code::kCorruption || read.code() == Code::kIoError;
+}
+
 struct Place {
   // As in mapreduce/distcp/location.h, but empty for a local directory.
   std::string server, path;
   s3::Account account{};
-  static void Fields(auto& self, auto visit) { visit(self.server, self.path, self.account); }
+  mr::distcp::WebHdfsLogin login{};
+  static void Fields(auto& self, auto visit) {
+    visit(self.server, self.path, self.account, self.login.token, self.login.authorities);
+  }
 };
 
 Result<Place> ParsePlace(const std::string& word, const config::Config& config, const dfs::FileSystem& own);

@@ -1,22 +1,22 @@
 #include "cluster/backup/full/plan.h"
 
 #include <algorithm>
-#include <map>
 #include <utility>
+
+#include "common/base/try.h"
 
 namespace tusk::cluster::backup {
 namespace {
 
 // This spreads small files over the maps.
 constexpr size_t kMaxPiecesPerPack = 2000;
-constexpr uint64_t kMaxPackBytesPerNeededByte = 4;
 // A restore reads across a gap of this size, rather than send another request.
 constexpr uint64_t kMaxGapBytes = 1 << 20;
 
 bool Continues(const Piece& before, const Piece& piece) {
   if (before.extents.size() > 1 || piece.extents.size() > 1) return false;
   const Extent &first = before.extents[0], &second = piece.extents[0];
-  const uint64_t end = uint64_t{first.offset} + first.bytes;
+  const uint64_t end = first.end();
   return first.pack == second.pack && second.offset >= end && second.offset <= end + kMaxGapBytes;
 }
 
@@ -30,53 +30,58 @@ uint64_t BytesOf(const Batch& batch) {
   return bytes;
 }
 
-void ReuseExtents(const Index& base, const ObjectSizes& packs, Index* index) {
-  if (base.cluster_id != index->cluster_id) return;
-  std::map<std::pair<dfs::BlockId, dfs::Generation>, const StoredBlock*> known;
-  for (const Entry& entry : base.entries) {
-    for (const StoredBlock& stored : entry.blocks) known[{stored.block.id, stored.block.generation}] = &stored;
-  }
-  for (Entry& entry : index->entries) {
-    for (StoredBlock& stored : entry.blocks) {
-      const auto found = known.find({stored.block.id, stored.block.generation});
-      if (found != known.end() && found->second->block.length <= stored.block.length) stored.extents = found->second->extents;
-    }
-  }
-  std::map<PackId, uint64_t> needed;
-  ForEachExtent(index->entries, [&needed](const Entry&, const Extent& extent) { needed[extent.pack] += extent.bytes; });
-  for (Entry& entry : index->entries) {
-    for (StoredBlock& stored : entry.blocks) {
-      const auto is_usable = [&](const Extent& extent) {
-        if (!HasExtent(packs, extent)) return false;
-        return stored.extents.size() > 1 || needed[extent.pack] * kMaxPackBytesPerNeededByte >= packs.at(ObjectName(extent.pack));
-      };
-      stored.extents.erase(std::ranges::find_if_not(stored.extents, is_usable), stored.extents.end());
-    }
-  }
-}
-
-std::vector<Batch> PlanPacks(BackupId id, const std::string& snapshot, Index* index) {
+Result<std::vector<Batch>> PlanPacks(BackupId id, const std::string& snapshot, const StoredExtents& stored, Segment* segment) {
   std::vector<Batch> packs;
   uint32_t filled = 0;
-  for (Entry& entry : index->entries) {
-    uint64_t offset = 0;
-    for (StoredBlock& stored : entry.blocks) {
-      const uint64_t end = offset + stored.block.length;
-      for (const Extent& extent : stored.extents) offset += extent.bytes;
-      while (offset < end) {
-        const auto bytes = static_cast<uint32_t>(std::min(end - offset, kPackBytes));
+  for (Entry& entry : *segment) {
+    uint64_t block_offset = 0;
+    for (StoredBlock& block : entry.blocks) {
+      for (BlockOffset begin{block.block.id, block.block.generation}; begin.offset < block.block.length;
+           begin.offset += block.extents.back().bytes) {
+        const uint64_t left = block.block.length - begin.offset;
+        TUSK_ASSIGN(const std::optional<Extent> found, stored.Find(begin));
+        if (found && found->bytes <= left) {
+          block.extents.push_back(*found);
+          continue;
+        }
+        entry.is_lost = entry.is_lost || block.is_missing;
+        if (block.is_missing) break;
+        const auto bytes = static_cast<uint32_t>(std::min(left, kPackBytes));
         if (packs.empty() || filled + bytes > kPackBytes || packs.back().size() == kMaxPiecesPerPack) {
           packs.emplace_back();
           filled = 0;
         }
-        stored.extents.push_back({{id, packs.size() - 1}, filled, bytes});
-        packs.back().push_back({snapshot + entry.path, offset, {stored.extents.back()}});
+        block.extents.push_back({{id, packs.size() - 1}, filled, bytes});
+        packs.back().push_back({.path = snapshot + entry.path,
+                                .extents = {block.extents.back()},
+                                .offset = block_offset + begin.offset,
+                                .begin = begin});
         filled += bytes;
-        offset += bytes;
       }
+      block_offset += block.block.length;
     }
   }
   return packs;
+}
+
+uint64_t TakeWrittenExtents(BackupId id, std::span<const BatchResult> results, Segment* segment) {
+  std::vector<size_t> taken(results.size());
+  uint64_t copied = 0;
+  for (Entry& entry : *segment) {
+    for (StoredBlock& block : entry.blocks) {
+      for (Extent& extent : block.extents) {
+        if (extent.pack.backup != id) continue;
+        const uint64_t batch = extent.pack.number;
+        const size_t piece = taken.at(batch)++;
+        extent = results[batch].extents.at(piece);
+        copied += extent.bytes;
+      }
+      const auto unread = std::ranges::find(block.extents, 0u, &Extent::bytes);
+      entry.is_lost = entry.is_lost || unread != block.extents.end();
+      block.extents.erase(unread, block.extents.end());
+    }
+  }
+  return copied;
 }
 
 std::vector<Batch> PlanReads(std::vector<Piece> pieces) {

@@ -3,21 +3,18 @@
 #include <cstdio>
 #include <utility>
 
-#include "cluster/backup/full/restore_files.h"
+#include "cluster/backup/full/lines.h"
+#include "cluster/backup/full/surroundings.h"
 #include "cluster/backup/restore_target.h"
 #include "common/base/clock.h"
 #include "common/base/field_codec.h"
 #include "common/base/try.h"
-#include "common/process/installation.h"
-#include "common/process/spawn.h"
+#include "common/cli/terminal_output.h"
+#include "common/process/shell_command.h"
 #include "common/storage/temporary_files.h"
-#include "common/text/qualified_name.h"
-#include "common/text/sql_template.h"
 #include "coordination/command/backup.h"
 #include "coordination/protocol/settings.h"
-#include "dfs/protocol/path.h"
 #include "ingest/protocol/settings.h"
-#include "sqlgateway/storage/catalog/file_names.h"
 #include "sqlgateway/values/protocol/settings.h"
 #include "tablets/protocol/settings.h"
 #include "workflow/command/restore.h"
@@ -26,62 +23,6 @@
 
 namespace tusk::cluster::backup {
 namespace {
-
-Result<text::QualifiedTableName> ParseTable(const std::string& written) {
-  text::QualifiedTableName name = text::SplitQualifiedName(written, text::UnquotedName::kLowerCase);
-  name.schema = name.schema.value_or("public");
-  if (name.schema->empty() || name.table.empty()) return InvalidArgument("write a table as NAME or SCHEMA.NAME, not " + written);
-  return name;
-}
-
-Result<std::string> PathInSchema(const Context& context, const text::QualifiedTableName& name, const std::string& prefix = "") {
-  return dfs::NormalizePath(context.config.Get(sql::kWarehouse) + "/" + sql::catalog::FileNameOf(*name.schema) + "/" + prefix +
-                            sql::catalog::FileNameOf(name.table));
-}
-
-// The files go to a place that has no SQL name. Only the gateway can tell what the table refers to, so this process then becomes
-// its client.
-Status RestoreTable(const Context& context, const Backup& backup) {
-  TUSK_ASSIGN(const auto name, ParseTable(context.flags.table));
-  TUSK_ASSIGN(const auto new_name, context.flags.to.empty() ? name : ParseTable(context.flags.to));
-  TUSK_ASSIGN(const std::string from, PathInSchema(context, name));
-  TUSK_ASSIGN(const std::string to, PathInSchema(context, new_name));
-  TUSK_ASSIGN(const bool is_taken, context.files->Exists(to));
-  if (is_taken) return AlreadyExists(new_name.table + " exists, and a restore replaces nothing; choose another name with --to");
-  TUSK_ASSIGN(const std::string client, process::FindTuskProgram("tusk_sql"));
-  TUSK_ASSIGN(Index index, context.repository.ReadIndex(backup));
-  const auto entry = std::ranges::find(index.entries, from, &Entry::path);
-  if (entry == index.entries.end())
-    return NotFound("the backup " + IdText(backup.id) + " has no table " + *name.schema + "." + name.table);
-  if (!entry->is_directory)
-    return InvalidArgument(name.table + " is a view, a sequence or a table that is stored elsewhere; restore " + from +
-                           " and any files of it with --path");
-  TUSK_ASSIGN(
-      const std::string unnamed,
-      PathInSchema(context, new_name, ".restored-" + IdText(backup.id) + "-" + std::to_string(entry->inode.value()) + "-"));
-  TUSK_ASSIGN(const bool is_copied, context.files->Exists(unnamed));
-  if (!is_copied) TUSK_TRY(RestorePath(context, backup.id, std::move(index), from, unnamed));
-  const std::string statement =
-      FormatSql("RESTORE TABLE {}.{} FROM {}", SqlName(*new_name.schema), SqlName(new_name.table), SqlString(unnamed));
-  std::vector<std::string> words{client, "-c", statement};
-  for (const auto& setting : context.config.Show()) {
-    if (setting.origin != "default" && (setting.name == sql::kGatewayAddress.name || setting.name.starts_with("security.")))
-      words.insert(words.begin() + 1, {"--set", setting.name + "=" + setting.value});
-  }
-  return process::ReplaceProcess(words, process::Lookup::kExactPath, client);
-}
-
-Status RestoreDirectory(const Context& context, const Backup& backup) {
-  TUSK_ASSIGN(const std::string from, dfs::NormalizePath(context.flags.path));
-  TUSK_ASSIGN(const std::string to, context.flags.to.empty() ? from : dfs::NormalizePath(context.flags.to));
-  TUSK_ASSIGN(Index index, context.repository.ReadIndex(backup));
-  TUSK_TRY(RestorePath(context, backup.id, std::move(index), from, to));
-  // The next DROP indexes what the restored views depend on.
-  if (const std::string warehouse = context.config.Get(sql::kWarehouse); to.starts_with(warehouse))
-    TUSK_TRY(context.files->Delete(warehouse + "/.dependencies", true, dfs::Trash::kSkip));
-  std::printf("Restored %s from the backup %s.\n", to.c_str(), IdText(backup.id).c_str());
-  return OkStatus();
-}
 
 // They would take the inodes of restored files for those of files that they remember.
 Status CheckServicesStopped(const config::Config& config) {
@@ -95,22 +36,28 @@ Status CheckServicesStopped(const config::Config& config) {
   return OkStatus();
 }
 
-Status RestoreZnodes(const std::string& bytes, const std::string& directory) {
+Status RestoreZnodes(const Context& /*context*/, const std::string& bytes, const std::string& directory, bool /*is_trial*/) {
   TUSK_ASSIGN(const auto scratch, storage::TemporaryDirectory::Make("tusk-backup-"));
   const std::string path = scratch.path() + "/coordinator.snapshot";
   TUSK_TRY(storage::WriteFileAtomically(storage::Disk::Posix(), path, bytes));
   return coordination::RestoreCoordinator(path, directory, Clock::System().WallMillis());
 }
 
-Status RestoreFlows(const std::string& bytes, const std::string& directory) {
-  const auto flows = DecodeFields<flow::ExportedFlows>(bytes);
-  return flows ? flow::RestoreScheduler(*flows, directory) : Corruption("the flows of the backup are malformed");
+Status RestoreFlows(const Context& context, const std::string& bytes, const std::string& directory, bool is_trial) {
+  auto flows = DecodeFields<flow::ExportedFlows>(bytes);
+  if (!flows) return Corruption("the flows of the backup are malformed");
+  if (is_trial) {
+    TUSK_ASSIGN(PausedWork work, ReadPausedWork(*context.files));
+    TUSK_ASSIGN(work.flows, flow::PauseAllFlows(&*flows));
+    TUSK_TRY(WritePausedWork(*context.files, dfs::kTrialRestoreFile, work));
+  }
+  return flow::RestoreScheduler(*flows, directory);
 }
 
 struct MasterPart {
   metadata::Role role;
   std::string directory, addresses;
-  Status (*restore)(const std::string& bytes, const std::string& directory);
+  Status (*restore)(const Context& context, const std::string& bytes, const std::string& directory, bool is_trial);
   std::string bytes{};
 };
 
@@ -124,37 +71,124 @@ Result<std::vector<MasterPart>> PrepareMasters(const Context& context, const Bac
     return context.flags.parts.empty() ? !backup.manifest.Has(master.role.name) : !context.Wants(std::string(master.role.name));
   });
   for (MasterPart& master : masters) {
-    TUSK_ASSIGN(master.bytes, context.repository.Read(backup, std::string(master.role.name)));
+    TUSK_ASSIGN(master.bytes, context.repository.ReadPart(backup, std::string(master.role.name)));
     TUSK_ASSIGN(master.directory, FindRestoreTarget(master.role, master.directory, master.addresses));
   }
   return masters;
 }
 
+// The parts of a cluster may be restored by several commands, and a newer backup may appear between them.
+Result<Backup> ChooseLikeOtherParts(const Context& context, const RootMarks& marks) {
+  TUSK_ASSIGN(const std::vector<Backup> backups, context.repository.List());
+  std::string earlier = marks.restoring;
+  if (!context.Wants("files") && !marks.restored.empty()) {
+    const Backup* const restored = FindRestoredBackup(backups, marks.restored);
+    earlier = restored != nullptr ? IdText(restored->id) : "of " + marks.restored.substr(0, marks.restored.find('\n')) + " UTC";
+  }
+  if (earlier.empty()) return ChooseForRestore(context);
+  const std::string others = "the other parts of this cluster are from the backup " + earlier;
+  Result<Backup> backup = context.repository.Choose(context.flags.backup.empty() ? earlier : context.flags.backup);
+  TUSK_TRY(backup.status().WithContext(others));
+  if (IdText(backup->id) != earlier)
+    std::fprintf(stderr, "tusk backups: warning: %s, so sorted tables and flows may not fit the files\n", others.c_str());
+  return backup;
+}
+
+// Only its owner can start a stream, because that runs the owner's program.
+std::string StreamsText(const std::vector<RunningStream>& streams) {
+  std::string text;
+  for (const auto& [name, user] : streams) {
+    text += "The stream " + cli::ListedName(name) + " was running. Start it as " + cli::ListedName(user) +
+            ": tusk stream restart " + cli::ListedName(process::QuoteForShell(name)) + "\n";
+  }
+  return text;
+}
+
+Result<RestoredFiles> RestoreFilesPart(const Context& context, const Backup& backup) {
+  TUSK_ASSIGN(const Index index, context.repository.ReadIndex(backup));
+  const std::string streams = StreamsText(index.streams);
+  std::optional<PausedWork> trial;
+  if (context.flags.is_trial) trial = PausedWork{.streams = streams};
+  bool is_secured = true;
+  // Nobody who was revoked may read the files, but a cluster that is refused must stay as it is.
+  const auto revoke = [&]() -> Status {
+    TUSK_ASSIGN(is_secured, RevokeAgain(context.config, index.revoked));
+    return OkStatus();
+  };
+  TUSK_ASSIGN(RestoredFiles restored, RestoreAllFiles(context, backup.id, index, {trial, revoke}));
+  std::printf("Restored the files of the backup %s.\n%s", IdText(backup.id).c_str(), trial ? "" : streams.c_str());
+  if (!is_secured && !index.revoked.empty()) std::puts("This cluster is not secured, so it admits the users who were revoked.");
+  return restored;
+}
+
 }  // namespace
 
-Status RestoreBackup(const Context& context) {
-  TUSK_ASSIGN(const Backup backup, context.repository.Choose(context.flags.backup));
-  if (!context.flags.path.empty()) return RestoreDirectory(context, backup);
-  if (!context.flags.table.empty()) return RestoreTable(context, backup);
-  if (!context.flags.to.empty()) return InvalidArgument("--to needs --path or --table");
+Result<Backup> ChooseForRestore(const Context& context) {
+  TUSK_ASSIGN(Backup chosen, context.repository.Choose(context.flags.backup));
+  if (!context.flags.backup.empty()) return chosen;
+  TUSK_ASSIGN(const std::vector<Backup> backups, context.repository.List());
+  if (std::ranges::any_of(
+          backups, [&](const Backup& other) { return other.is_restorable() && other.origin.line != chosen.origin.line; })) {
+    std::fprintf(stderr,
+                 "tusk backups: warning: the repository has backups of several clusters, and this restores the newest, %s\n",
+                 IdText(chosen.id).c_str());
+  }
+  return chosen;
+}
+
+Result<RestoredFiles> RestoreCluster(const Context& context) {
+  const bool has_files = context.Wants("files");
+  const Result<RootMarks> found = ReadRootMarks(*context.files);
+  if (has_files || context.flags.is_trial) TUSK_TRY(found.status());
+  if (!found.ok())
+    std::fprintf(stderr, "tusk backups: warning: cannot tell from which backup the files are: %s\n",
+                 found.status().message().c_str());
+  const RootMarks marks = found.ok() ? *found : RootMarks();
+  if (context.flags.is_trial && !has_files && !marks.is_trial)
+    return FailedPrecondition("a trial begins with the files; restore that part with --trial first");
+  if (context.flags.is_trial && has_files && !marks.restoring.empty())
+    return FailedPrecondition("a trial begins with the files, but other parts are restored already; start with a new cluster");
+  TUSK_ASSIGN(const Backup backup, ChooseLikeOtherParts(context, marks));
   if (Clock::System().WallMillis() < backup.id)
     return FailedPrecondition(
         "this machine's clock is before the time of the backup, and new ids are derived from it; set it first");
-  if (context.Wants("files")) TUSK_TRY(CheckServicesStopped(context.config));
+  if (has_files) TUSK_TRY(CheckServicesStopped(context.config));
   TUSK_ASSIGN(const std::vector<MasterPart> masters, PrepareMasters(context, backup));
-  if (context.Wants("files")) {
-    TUSK_ASSIGN(Index index, context.repository.ReadIndex(backup));
-    TUSK_TRY(RestoreAllFiles(context, backup.id, std::move(index)));
-    std::printf("Restored the files of the backup %s.\n", IdText(backup.id).c_str());
+  RestoredFiles restored;
+  if (has_files) {
+    TUSK_ASSIGN(restored, RestoreFilesPart(context, backup));
+    if (!marks.restoring.empty()) TUSK_TRY(context.files->RemoveXattr("/", dfs::kRestoringMark));
+  } else if (found.ok() && marks.restored.empty()) {
+    TUSK_TRY(context.files->SetXattr("/", {dfs::kRestoringMark, IdText(backup.id)}, dfs::XattrWrite::kAny));
   }
+  // A backup of a trial is one too.
+  TUSK_ASSIGN(const bool is_trial, found.ok() ? context.files->Exists(dfs::kTrialRestoreFile) : Result<bool>(false));
   for (const MasterPart& master : masters) {
     const std::string title(master.role.title);
-    TUSK_TRY(master.restore(master.bytes, master.directory).WithContext("cannot restore the " + title));
+    TUSK_TRY(master.restore(context, master.bytes, master.directory, is_trial).WithContext("cannot restore the " + title));
     std::printf("Restored the %s into %s.\n", title.c_str(), master.directory.c_str());
   }
   if (context.flags.parts.empty() && !backup.manifest.Has(metadata::kCoordinatorRole.name))
     std::puts("This backup has no znodes, and therefore no sorted tables.");
   if (context.flags.parts.empty() && !backup.manifest.Has(flow::kSchedulerRole.name)) std::puts("This backup has no flows.");
+  if (is_trial) std::puts("This is a trial: flows, streams and subscriptions are paused until `tusk backups resume`.");
+  return restored;
+}
+
+Status ResumeAfterTrial(const config::Config& config, dfs::FileSystem& files) {
+  const Result<PausedWork> work = ReadPausedWork(files);
+  if (work.status().code() == Code::kNotFound)
+    return FailedPrecondition("this cluster is no trial restore, so nothing is paused");
+  TUSK_TRY(work.status());
+  for (const std::string& name : work->flows) {
+    TUSK_ASSIGN(const auto scheduler, flow::Client::Connect(config));
+    const Status resumed = scheduler->Pause(name, false);
+    if (resumed.code() == Code::kNotFound) continue;
+    TUSK_TRY(resumed.WithContext("cannot resume the flow " + name));
+    std::printf("Resumed the flow %s.\n", cli::ListedName(name).c_str());
+  }
+  TUSK_TRY(files.Delete(dfs::kTrialRestoreFile, false, dfs::Trash::kSkip));
+  std::printf("Subscriptions run again.\n%s", work->streams.c_str());
   return OkStatus();
 }
 

@@ -1,11 +1,11 @@
 #include "cluster/backup/full/survey.h"
 
 #include <algorithm>
-#include <mutex>
 #include <utility>
 
 #include "common/base/try.h"
-#include "common/cli/progress.h"
+#include "dfs/protocol/backup_marks.h"
+#include "dfs/protocol/path.h"
 #include "mapreduce/client/staging_layout.h"
 #include "mapreduce/client/upload.h"
 #include "mapreduce/distcp/parallel.h"
@@ -18,33 +18,9 @@ Entry EntryOf(dfs::LocatedFile file, const std::string& snapshot) {
   Entry entry{std::move(file.status)};
   entry.path = entry.path == snapshot ? "/" : entry.path.substr(snapshot.size());
   entry.inode = dfs::InodeOutsideSnapshot(entry.inode);
-  for (const dfs::LocatedBlock& located : file.blocks) entry.blocks.push_back({located.block});
+  for (const dfs::LocatedBlock& located : file.blocks)
+    entry.blocks.push_back({.block = located.block, .is_missing = located.locations.empty()});
   return entry;
-}
-
-Status ListEntries(dfs::FileSystem& files, const std::string& snapshot, cli::Progress& progress, std::vector<Entry>* entries) {
-  TUSK_ASSIGN(const dfs::FileStatus root, files.Stat(snapshot));
-  entries->push_back(EntryOf({root, {}}, snapshot));
-  std::mutex mutex;
-  for (std::vector<dfs::FileStatus> next{root}; !next.empty();) {
-    const std::vector<dfs::FileStatus> level = std::exchange(next, {});
-    const Status listed = mr::distcp::ParallelFor(level.size(), mr::distcp::kRequestThreads, [&](size_t index) -> Status {
-      TUSK_ASSIGN(std::vector<dfs::LocatedFile> children, files.ListLocated(level[index].path));
-      if (children.size() != level[index].children) return Corruption("the listing of " + level[index].path + " is incomplete");
-      progress.Add(children.size());
-      const std::lock_guard lock(mutex);
-      for (dfs::LocatedFile& child : children) {
-        if (std::string_view(child.status.path).substr(snapshot.size()).starts_with(kRestoringPrefix)) continue;
-        if (child.status.is_directory) next.push_back(child.status);
-        if (child.status.storage_policy == level[index].storage_policy) child.status.storage_policy = 0;
-        entries->push_back(EntryOf(std::move(child), snapshot));
-      }
-      return OkStatus();
-    });
-    TUSK_TRY(listed);
-  }
-  std::ranges::sort(*entries, {}, &Entry::path);
-  return OkStatus();
 }
 
 Status CompleteEntry(dfs::FileSystem& files, const std::string& path, Entry* entry) {
@@ -53,24 +29,19 @@ Status CompleteEntry(dfs::FileSystem& files, const std::string& path, Entry* ent
   for (const StoredBlock& stored : entry->blocks) bytes += stored.block.length;
   if (bytes != entry->length) return Corruption("the blocks of " + path + " do not add up to its length");
   TUSK_ASSIGN(const std::vector<dfs::Xattr> xattrs, files.GetXattrs(path, {}));
-  for (const dfs::Xattr& xattr : xattrs) entry->xattrs.push_back({xattr});
+  for (const dfs::Xattr& xattr : xattrs) {
+    const bool is_of_this_cluster = entry->path == "/" && (xattr.name == dfs::kBackupMark || xattr.name == dfs::kRestoringMark);
+    if (!is_of_this_cluster) entry->xattrs.push_back({xattr});
+  }
   if (!entry->has_acl) return OkStatus();
   TUSK_ASSIGN(const dfs::AclStatus acl, files.GetAcl(path));
   for (const dfs::AclEntry& right : acl.entries) entry->acl.push_back({right});
   return OkStatus();
 }
 
-// The job of an earlier backup has left this program in the staging directory, and uploads it again if it is missing.
-Status LeaveOutOwnProgram(const dfs::FileSystem& files, const std::string& staging, std::vector<Entry>* entries) {
-  if (!std::ranges::binary_search(*entries, mr::UserStagingPath(files, staging), {}, &Entry::path)) return OkStatus();
-  TUSK_ASSIGN(const std::string program, mr::PathOfUpload(files, "/proc/self/exe", staging));
-  std::erase_if(*entries, [&program](const Entry& entry) { return entry.path == program && !entry.is_directory; });
-  return OkStatus();
-}
-
 }  // namespace
 
-Result<Index> SurveySnapshot(const Context& context, const std::string& snapshot) {
+Result<Index> SurveyCluster(const Context& context) {
   dfs::FileSystem& files = *context.files;
   TUSK_ASSIGN(const dfs::BackupCalls::Facts facts, context.calls.Prepare());
   Index index{facts.cluster_id, facts.next_inode};
@@ -81,18 +52,69 @@ Result<Index> SurveySnapshot(const Context& context, const std::string& snapshot
   }
   TUSK_ASSIGN(const auto snapshottable, files.SnapshottableDirectories());
   for (const dfs::SnapshottableDirectory& directory : snapshottable) index.snapshottable.push_back(directory.status.inode);
-
-  cli::Progress listing({.label = "listing", .unit = cli::ProgressUnit::kItems, .plain_every = kProgressEvery});
-  TUSK_TRY(ListEntries(files, snapshot, listing, &index.entries));
-  listing.Finish();
-  TUSK_TRY(LeaveOutOwnProgram(files, context.config.Get(mr::kStagingDir), &index.entries));
-  cli::Progress progress(
-      {.label = "attributes", .unit = cli::ProgressUnit::kItems, .total = index.entries.size(), .plain_every = kProgressEvery});
-  TUSK_TRY(mr::distcp::ParallelFor(index.entries.size(), mr::distcp::kRequestThreads, [&](size_t at) {
-    progress.Add(1);
-    return CompleteEntry(files, snapshot + index.entries[at].path, &index.entries[at]);
-  }));
   return index;
+}
+
+Status SnapshotSurvey::Begin(Segment* segment) {
+  dfs::FileSystem& files = *context_.files;
+  TUSK_ASSIGN(const dfs::FileStatus root, files.Stat(snapshot_));
+  segment->push_back(EntryOf({root, {}}, snapshot_));
+  waiting_.push_back({snapshot_, "", root.children, root.storage_policy});
+  has_begun_ = true;
+  // The job of an earlier backup has left this program in the staging directory, and uploads it again if it is missing.
+  const std::string staging = context_.config.Get(mr::kStagingDir);
+  const Status used = files.Stat(snapshot_ + mr::UserStagingPath(files, staging)).status();
+  if (used.code() == Code::kNotFound || used.code() == Code::kNotADirectory) return OkStatus();
+  TUSK_TRY(used);
+  TUSK_ASSIGN(own_program_, mr::PathOfUpload(files, "/proc/self/exe", staging));
+  return OkStatus();
+}
+
+Result<size_t> SnapshotSurvey::ListSomePages(Segment* segment) {
+  const size_t count = std::min(waiting_.size(), mr::distcp::kRequestThreads);
+  std::vector<Cursor> cursors(waiting_.end() - static_cast<ptrdiff_t>(count), waiting_.end());
+  waiting_.resize(waiting_.size() - count);
+  std::vector<dfs::LocatedPage> pages(count);
+  const Status listed = mr::distcp::ParallelFor(count, count, [&](size_t at) -> Status {
+    TUSK_ASSIGN(pages[at], context_.files->ListLocatedFrom(cursors[at].directory, cursors[at].last_name));
+    return OkStatus();
+  });
+  TUSK_TRY(listed);
+  size_t items = 0;
+  for (size_t at = 0; at < count; ++at) {
+    const Cursor& cursor = cursors[at];
+    std::vector<dfs::LocatedFile>& children = pages[at].entries;
+    if (pages[at].more ? children.empty() || children.size() >= cursor.unlisted : children.size() != cursor.unlisted)
+      return Corruption("the listing of " + cursor.directory + " is incomplete");
+    if (pages[at].more)
+      waiting_.push_back({cursor.directory, std::string(dfs::PathName(children.back().status.path)),
+                          cursor.unlisted - children.size(), cursor.storage_policy});
+    for (dfs::LocatedFile& child : children) {
+      dfs::FileStatus& status = child.status;
+      const std::string_view path = std::string_view(status.path).substr(snapshot_.size());
+      if (path.starts_with(kRestoringPrefix) || (path == own_program_ && !status.is_directory)) continue;
+      if (status.is_directory && status.children > 0)
+        waiting_.push_back({status.path, "", status.children, status.storage_policy});
+      if (status.storage_policy == cursor.storage_policy) status.storage_policy = 0;
+      items += 1 + child.blocks.size();
+      segment->push_back(EntryOf(std::move(child), snapshot_));
+    }
+  }
+  return items;
+}
+
+Result<Segment> SnapshotSurvey::NextSegment() {
+  Segment segment;
+  if (!has_begun_) TUSK_TRY(Begin(&segment));
+  for (size_t items = 0; items < context_.segment_items && !waiting_.empty();) {
+    TUSK_ASSIGN(const size_t added, ListSomePages(&segment));
+    items += added;
+  }
+  std::ranges::sort(segment, {}, &Entry::path);
+  TUSK_TRY(mr::distcp::ParallelFor(segment.size(), mr::distcp::kRequestThreads, [&](size_t at) {
+    return CompleteEntry(*context_.files, snapshot_ + segment[at].path, &segment[at]);
+  }));
+  return segment;
 }
 
 }  // namespace tusk::cluster::backup

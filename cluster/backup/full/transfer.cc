@@ -5,6 +5,7 @@
 #include <mutex>
 #include <optional>
 
+#include "cluster/backup/full/reuse.h"
 #include "common/base/random.h"
 #include "common/base/try.h"
 #include "common/storage/crc32c.h"
@@ -16,24 +17,53 @@ namespace {
 // Each holds a pack in memory.
 constexpr size_t kBatchThreads = 3;
 
-Status WritePack(const Batch& batch, dfs::FileSystem& files, Objects& objects, BatchResult* result) {
+constexpr int kPackNumberBits = 62;
+
+std::string PlaceOf(const Extent& extent) { return ObjectName(extent.pack) + "@" + std::to_string(extent.offset); }
+
+// Returns false if no DataNode has the bytes.
+Result<bool> ReadPiece(dfs::FileSystem& files, const Piece& piece, std::span<std::byte> bytes) {
+  TUSK_ASSIGN(const auto in, files.Open(piece.path));
+  const Result<size_t> got = in->ReadAt(piece.offset, bytes);
+  if (got.ok()) return *got == bytes.size() ? Result<bool>(true) : IoError(piece.path + " ends before its length");
+  const Code code = got.status().code();
+  if (code != Code::kUnavailable && code != Code::kCorruption && code != Code::kIoError) return got.status();
+  // Otherwise it is the NameNode that has failed, and all other files would be lost too.
+  TUSK_TRY(files.Stat(piece.path));
+  return false;
+}
+
+Status WritePack(const Batch& batch, dfs::FileSystem& files, Objects& objects, const Key& key, BatchResult* result) {
   const size_t size = BytesOf(batch);
   // Fresh memory would cost a page fault for every 4 KiB.
-  thread_local std::string buffer;
+  thread_local std::string buffer, sealed;
   if (buffer.size() < size) buffer.resize(size);
-  const std::span<char> pack(buffer.data(), size);
-  result->crcs.resize(batch.size());
+  const std::span<char> plain(buffer.data(), size);
+  const PackId pack{batch[0].extents[0].pack.backup, SecureRandom64() >> (64 - kPackNumberBits)};
+  result->extents.resize(batch.size());
   const Status read = mr::distcp::ParallelFor(batch.size(), mr::distcp::kRequestThreads, [&](size_t index) -> Status {
-    const Piece& piece = batch[index];
-    const auto bytes = std::as_writable_bytes(pack.subspan(piece.extents[0].offset, piece.extents[0].bytes));
-    TUSK_ASSIGN(const auto in, files.Open(piece.path));
-    TUSK_ASSIGN(const size_t got, in->ReadAt(piece.offset, bytes));
-    if (got != bytes.size()) return IoError(piece.path + " ends before its length");
-    result->crcs[index] = storage::Crc32c(bytes);
+    const Extent& planned = batch[index].extents[0];
+    const auto bytes = std::as_writable_bytes(plain.subspan(planned.offset, planned.bytes));
+    TUSK_ASSIGN(const bool is_read, ReadPiece(files, batch[index], bytes));
+    if (is_read) result->extents[index] = {.pack = pack, .bytes = planned.bytes, .crc = storage::Crc32c(bytes)};
     return OkStatus();
   });
   TUSK_TRY(read);
-  return objects.Put(ObjectName(batch[0].extents[0].pack), {pack.data(), pack.size()});
+  sealed.clear();
+  sealed.reserve(size + batch.size() * kSealBytes);
+  std::vector<StoredExtent> contents;
+  for (size_t index = 0; index < batch.size(); ++index) {
+    Extent& extent = result->extents[index];
+    if (extent.bytes == 0) continue;
+    extent.offset = static_cast<uint32_t>(sealed.size());
+    AppendSealed(key, PlaceOf(extent), {plain.data() + batch[index].extents[0].offset, extent.bytes}, &sealed);
+    extent.sealed_bytes = static_cast<uint32_t>(sealed.size() - extent.offset);
+    contents.push_back({batch[index].begin, extent});
+  }
+  if (contents.empty()) return OkStatus();
+  // The contents come first, so that every stored pack can be used again.
+  TUSK_TRY(objects.Put(ObjectName(pack, kContentsSuffix), EncodePackContents(key, pack, contents)));
+  return objects.Put(ObjectName(pack), sealed);
 }
 
 // What a pack has from the first of some extents to the last.
@@ -41,17 +71,20 @@ class PackRange {
  public:
   Status Read(Objects& objects, const Extent& first, const Extent& last) {
     offset_ = first.offset;
-    const Status read = objects.Read(ObjectName(first.pack), offset_, uint64_t{last.offset} + last.bytes - offset_, &bytes_);
-    if (read.code() != Code::kNotFound) return read;
+    Status read = objects.Read(ObjectName(first.pack), offset_, last.end() - offset_, &bytes_);
+    if (!IsLossOfObject(read)) return read;
     bytes_.clear();
     return OkStatus();
   }
 
-  // Returns nothing if the extent is damaged or missing.
-  std::optional<std::string_view> Verified(const Extent& extent) const {
-    if (uint64_t{extent.offset} - offset_ + extent.bytes > bytes_.size()) return std::nullopt;
-    const std::string_view bytes = std::string_view(bytes_).substr(extent.offset - offset_, extent.bytes);
-    return storage::Crc32c(std::as_bytes(std::span(bytes))) == extent.crc ? std::optional(bytes) : std::nullopt;
+  // Returns nothing if the extent is damaged or missing. The result lasts until this thread's next call.
+  std::optional<std::string_view> Verified(const Key& key, const Extent& extent) const {
+    if (extent.end() - offset_ > bytes_.size()) return std::nullopt;
+    std::optional<std::string_view> bytes = std::string_view(bytes_).substr(extent.offset - offset_, extent.stored_bytes());
+    thread_local Unsealer unsealer;
+    if (extent.sealed_bytes > 0) bytes = unsealer.Open(key, PlaceOf(extent), *bytes, extent.bytes);
+    if (!bytes || bytes->size() != extent.bytes) return std::nullopt;
+    return storage::Crc32c(std::as_bytes(std::span(*bytes))) == extent.crc ? bytes : std::nullopt;
   }
 
  private:
@@ -70,7 +103,7 @@ Result<std::unique_ptr<dfs::OutputStream>> CreatePiece(dfs::FileSystem& files, c
 }
 
 // Without `files`, the batch is only verified.
-Status ReadBatch(const Batch& batch, Objects& objects, dfs::FileSystem* files, BatchResult* result) {
+Status ReadBatch(const Batch& batch, Objects& objects, const Key& key, dfs::FileSystem* files, BatchResult* result) {
   thread_local PackRange buffer;
   PackRange& range = buffer;
   const bool shares_read = batch.size() > 1;
@@ -83,11 +116,14 @@ Status ReadBatch(const Batch& batch, Objects& objects, dfs::FileSystem* files, B
     }
     for (const Extent& extent : batch[index].extents) {
       if (!shares_read) TUSK_TRY(range.Read(objects, extent, extent));
-      const std::optional<std::string_view> bytes = range.Verified(extent);
+      const std::optional<std::string_view> bytes = range.Verified(key, extent);
       if (!bytes) {
         const std::lock_guard lock(mutex);
         result->damaged.push_back(batch[index].path);
-        return OkStatus();
+        result->damaged_packs.push_back(extent.pack);
+        // The other extents are still verified, so that the next backup copies all that are damaged.
+        out.reset();
+        continue;
       }
       if (out) TUSK_TRY(out->Write(*bytes));
     }
@@ -97,13 +133,14 @@ Status ReadBatch(const Batch& batch, Objects& objects, dfs::FileSystem* files, B
 
 }  // namespace
 
-Result<std::vector<BatchResult>> TransferBatches(Direction direction, const std::vector<Batch>& batches, dfs::FileSystem& files,
-                                                 Objects& objects, const std::function<Status(uint64_t)>& progress) {
+Result<std::vector<BatchResult>> TransferBatches(Direction direction, std::span<const Batch> batches, dfs::FileSystem& files,
+                                                 Objects& objects, const Key& key,
+                                                 const std::function<Status(uint64_t)>& progress) {
   std::vector<BatchResult> results(batches.size());
   const Status done = mr::distcp::ParallelFor(batches.size(), kBatchThreads, [&](size_t index) -> Status {
     TUSK_TRY(direction == Direction::kBackUp
-                 ? WritePack(batches[index], files, objects, &results[index])
-                 : ReadBatch(batches[index], objects, direction == Direction::kRestore ? &files : nullptr, &results[index]));
+                 ? WritePack(batches[index], files, objects, key, &results[index])
+                 : ReadBatch(batches[index], objects, key, direction == Direction::kRestore ? &files : nullptr, &results[index]));
     return progress(BytesOf(batches[index]));
   });
   TUSK_TRY(done);

@@ -1,4 +1,5 @@
-// Moves batches between the DFS and a repository. A batch may be done twice, also at the same time.
+// Moves batches between the DFS and a repository. A batch may be done twice, also at the same time: each writing of a
+// pack gives it a name of its own.
 //
 // Thread: any; the call blocks.
 #pragma once
@@ -7,22 +8,16 @@
 #include <string>
 #include <vector>
 
+#include "cluster/backup/full/objects.h"
 #include "cluster/backup/full/plan.h"
 
 namespace tusk::cluster::backup {
 
 enum class Direction : uint8_t { kBackUp, kVerify, kRestore };
 
-struct BatchResult {
-  // Of a backup: the checksum of each piece.
-  std::vector<uint32_t> crcs{};
-  // Otherwise: the paths of the pieces that the repository has lost.
-  std::vector<std::string> damaged{};
-  static void Fields(auto& self, auto visit) { visit(self.crcs, self.damaged); }
-};
-
 // `progress` is told of finished bytes on any thread, and its error ends the work.
-Result<std::vector<BatchResult>> TransferBatches(Direction direction, const std::vector<Batch>& batches, dfs::FileSystem& files,
-                                                 Objects& objects, const std::function<Status(uint64_t)>& progress);
+Result<std::vector<BatchResult>> TransferBatches(Direction direction, std::span<const Batch> batches, dfs::FileSystem& files,
+                                                 Objects& objects, const Key& key,
+                                                 const std::function<Status(uint64_t)>& progress);
 
 }  // namespace tusk::cluster::backup

@@ -2,7 +2,7 @@
 import { duration, h } from './page.js';
 import { colored, failureNote, getJson, moment, note, notes, show, table, tabs, withCommands } from './live_view.js';
 
-const kLevels = { complete: 'good', unfinished: 'warn', damaged: 'bad' };
+const kLevels = { complete: 'good', partial: 'warn', unfinished: 'warn', damaged: 'bad' };
 
 function verdict({ name, backups, error }) {
   if (error) return note('bad', `No backup of ${name} can be listed.`, error);

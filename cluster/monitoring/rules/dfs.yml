@@ -44,6 +44,27 @@ groups:
         annotations:
           summary: '{{ $value }} blocks have no live replica; their files cannot be read.'
           action: tusk fsck / names the files; start the DataNodes that had them (tusk dfsadmin -report -dead)
+      - alert: BackupOld
+        expr: tusk_namenode_backup_old == 1 unless on (instance) tusk_master_active == 0
+        for: 5m
+        labels: {severity: warning, area: dfs}
+        annotations:
+          summary: The newest complete backup is older than backup.max_age.
+          action: Run tusk backups run, and see why the scheduled runs fail (journalctl -u tusk-backup)
+      - alert: BackupPartial
+        expr: tusk_namenode_backup_partial == 1 unless on (instance) tusk_master_active == 0
+        for: 5m
+        labels: {severity: warning, area: dfs}
+        annotations:
+          summary: The newest backup lacks files that no DataNode could read.
+          action: tusk fsck / names the files; start the DataNodes that had them, and take another backup
+      - alert: BackupDamaged
+        expr: tusk_namenode_backup_damaged == 1 unless on (instance) tusk_master_active == 0
+        for: 5m
+        labels: {severity: warning, area: dfs}
+        annotations:
+          summary: The newest backup is damaged.
+          action: Take another backup, which copies the damaged files again, and check the repository's disks
       - alert: BlocksUnderReplicated
         expr: tusk_namenode_under_replicated_blocks > 0 and tusk_namenode_under_replicated_blocks >= tusk_namenode_under_replicated_blocks offset 15m unless on (instance) tusk_master_active == 0
         for: 15m

@@ -47,6 +47,9 @@ void BackgroundProcess::Run() {
   std::string failure;
   int early_exits = 0;
   while (failure.empty() ? WaitForWork() : Pause(rpc::ExponentialDelay(kMinProcessPause, kMaxProcessPause, early_exits))) {
+    while (IsHeld()) {
+      if (!Pause(kWorkSearchTimeout)) return;
+    }
     const auto began = std::chrono::steady_clock::now();
     failure = RunOnce(failure);
     if (!failure.empty()) LOG(WARNING) << options_.program << " " << failure;
@@ -72,13 +75,25 @@ bool BackgroundProcess::WaitForWork() {
   return false;
 }
 
+Status BackgroundProcess::Connect() {
+  if (files_) return OkStatus();
+  dfs::ClientOptions client = options_.client;
+  client.timeout = client.first_contact = kWorkSearchTimeout;
+  TUSK_ASSIGN(files_, dfs::FileSystem::Connect(std::move(client)));
+  return OkStatus();
+}
+
 Result<bool> BackgroundProcess::HasWork() {
-  if (!files_) {
-    dfs::ClientOptions client = options_.client;
-    client.timeout = client.first_contact = kWorkSearchTimeout;
-    TUSK_ASSIGN(files_, dfs::FileSystem::Connect(std::move(client)));
-  }
+  TUSK_TRY(Connect());
   return options_.has_work(files_);
+}
+
+bool BackgroundProcess::IsHeld() {
+  if (options_.held_by.empty()) return false;
+  const Status connected = Connect();
+  const Result<bool> exists = connected.ok() ? files_->Exists(options_.held_by) : Result<bool>(connected);
+  LOG_IF_EVERY_N(WARNING, exists.ok() && *exists, 600) << options_.program << " waits while " << options_.held_by << " exists";
+  return !exists.ok() || *exists;
 }
 
 std::string BackgroundProcess::RunOnce(const std::string& last_failure) {

@@ -25,6 +25,8 @@ class BackgroundProcess {
     std::vector<std::string> environment{};
     dfs::ClientOptions client{};
     std::function<Result<bool>(const std::shared_ptr<dfs::FileSystem>& files)> has_work{};
+    // The process does not start while this file may exist in the DFS.
+    std::string held_by{};
   };
 
   explicit BackgroundProcess(Options options) : options_(std::move(options)) {}
@@ -42,7 +44,9 @@ class BackgroundProcess {
   // Both return false once the gateway stops.
   bool WaitForWork();
   bool Pause(std::chrono::milliseconds time);
+  Status Connect();
   Result<bool> HasWork();
+  bool IsHeld();
   // Returns how the process has failed, or an empty text.
   std::string RunOnce(const std::string& last_failure);
 

@@ -23,6 +23,7 @@
 #include "common/runtime/worker_pool.h"
 #include "common/storage/temporary_files.h"
 #include "common/text/ascii.h"
+#include "dfs/protocol/backup_marks.h"
 #include "dfs/protocol/settings.h"
 #include "sqlgateway/server/gateway/background_process.h"
 #include "sqlgateway/server/gateway/compactor.h"
@@ -447,9 +448,10 @@ Result<std::unique_ptr<Gateway>> Gateway::Start(const config::Config& config, co
   }
   if (!view_program.empty() && !config.Get(kAllowedDatabases).empty()) {
     TUSK_ASSIGN(dfs::ClientOptions client, dfs::ClientOptions::FromConfig(config));
-    gateway->impl_->subscription_process.emplace(BackgroundProcess::Options{
-        std::filesystem::path(view_program).replace_filename(remote::kSubscriptionProgram),
-        WorkerOptions(config, program).environment, std::move(client), HasEnabledSubscriptions{config.Get(kWarehouse)}});
+    gateway->impl_->subscription_process.emplace(
+        BackgroundProcess::Options{std::filesystem::path(view_program).replace_filename(remote::kSubscriptionProgram),
+                                   WorkerOptions(config, program).environment, std::move(client),
+                                   HasEnabledSubscriptions{config.Get(kWarehouse)}, dfs::kTrialRestoreFile});
   }
   TUSK_TRY(gateway->impl_->Open());
   if (gateway->impl_->views) gateway->impl_->views->Start();

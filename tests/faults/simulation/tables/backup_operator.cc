@@ -5,6 +5,7 @@
 #include "cluster/backup/full/create.h"
 #include "cluster/backup/full/expiry.h"
 #include "cluster/backup/full/restore_files.h"
+#include "common/base/clock.h"
 #include "common/base/try.h"
 #include "common/rpc/leader_client.h"
 #include "dfs/protocol/path.h"
@@ -16,6 +17,17 @@ namespace tusk::sim {
 namespace backup = cluster::backup;
 
 namespace {
+
+// So few give each backup several segments.
+constexpr size_t kSegmentItems = 40;
+
+backup::Key KeyOfRun() { return {std::string(32, 'k')}; }
+
+// The faults can keep a part of the repository from being read, but only for a while.
+Status CheckNothingIsLost(const Result<backup::RestoredFiles>& restored) {
+  TUSK_TRY(restored.status());
+  return restored->lost.empty() ? OkStatus() : Unavailable("the restore has lost " + restored->lost.front());
+}
 
 dfs::ClientOptions OptionsLike(const dfs::FileSystem& fs) {
   dfs::ClientOptions options;
@@ -48,7 +60,7 @@ BackupOperator::BackupOperator(std::shared_ptr<dfs::FileSystem> fs, StoredTables
 }
 
 backup::Context BackupOperator::ContextOf(backup::Repository& repository) {
-  return {flags_, config_, fs_, calls_, place_, repository};
+  return {flags_, config_, fs_, calls_, place_, repository, kSegmentItems};
 }
 
 Status BackupOperator::Step(const std::function<void()>& promised) {
@@ -63,19 +75,22 @@ Status BackupOperator::Step(const std::function<void()>& promised) {
 Status BackupOperator::Create(const std::function<void()>& promised) {
   flags_.is_full = run_.random.OneIn(8);
   const uint64_t since = run_.history.BeginRead();
-  backup::Repository repository(*objects_);
-  return backup::CreateBackup(ContextOf(repository), [&](BackupId id, const std::string& summary) {
-    LOG(INFO) << "simulation: the backup " << backup::IdText(id) << " is complete, " << summary;
-    if (!run_.backup_since.emplace(id, since).second) run_.history.Break("two backups have the id " + backup::IdText(id));
+  backup::Repository repository(*objects_, KeyOfRun());
+  const auto finished = [&](const backup::FinishedBackup& one) {
+    LOG(INFO) << "simulation: the backup " << backup::IdText(one.id) << " is finished, " << one.summary;
+    if (one.is_partial) return;
+    if (!run_.backup_since.emplace(one.id, since).second) run_.history.Break("two backups have the id " + backup::IdText(one.id));
     promised();
-  });
+  };
+  return backup::CreateBackup(ContextOf(repository), {.finished = finished});
 }
 
 Status BackupOperator::Expire() {
   flags_.keep = static_cast<uint32_t>(1 + run_.random.Below(2));
   flags_.older_than = run_.random.OneIn(3) ? "2s" : "";
-  backup::Repository repository(*objects_);
-  TUSK_ASSIGN(const std::vector<BackupId> ids, backup::BackupsToExpire(repository, flags_));
+  backup::Repository repository(*objects_, KeyOfRun());
+  TUSK_ASSIGN(const backup::ExpiryChoice choice, backup::BackupsToExpire(repository, flags_, Clock::System().WallMillis()));
+  const std::vector<BackupId>& ids = choice.expired;
   for (const BackupId id : ids) LOG(INFO) << "simulation: the backup " << backup::IdText(id) << " expires";
   run_.expired_backups.insert(ids.begin(), ids.end());
   return backup::Expire(repository, ids).status();
@@ -102,12 +117,13 @@ Status BackupOperator::CheckAnyByPath() {
 }
 
 Status BackupOperator::CheckByPath(BackupId id) {
-  backup::Repository repository(*objects_);
+  backup::Repository repository(*objects_, KeyOfRun());
   TUSK_ASSIGN(const backup::Backup chosen, repository.Choose(backup::IdText(id)));
-  TUSK_ASSIGN(backup::Index index, repository.ReadIndex(chosen));
+  TUSK_ASSIGN(const backup::Index index, repository.ReadIndex(chosen));
   const std::string copy = "/restored-" + std::to_string(run_.random());
   LOG(INFO) << "simulation: restores the backup " << backup::IdText(id) << " as " << copy;
-  TUSK_TRY(backup::RestorePath(ContextOf(repository), id, std::move(index), kWarehouse, copy));
+  TUSK_ASSIGN(const auto parents, backup::FindWithParents(repository, id, index, kWarehouse));
+  TUSK_TRY(CheckNothingIsLost(backup::RestorePath(ContextOf(repository), id, index, parents, copy)));
   TUSK_TRY(CheckRows(id, copy));
   return fs_->Delete(copy, true, dfs::Trash::kSkip).status();
 }
@@ -143,11 +159,11 @@ Status BackupOperator::DeleteAllFiles() {
 }
 
 Status BackupOperator::CheckAsWholeCluster(BackupId id) {
-  backup::Repository repository(*objects_);
+  backup::Repository repository(*objects_, KeyOfRun());
   TUSK_ASSIGN(const backup::Backup chosen, repository.Choose(backup::IdText(id)));
-  TUSK_ASSIGN(backup::Index index, repository.ReadIndex(chosen));
+  TUSK_ASSIGN(const backup::Index index, repository.ReadIndex(chosen));
   TUSK_ASSIGN(const bool is_restored, fs_->Exists(kWarehouse));
-  if (!is_restored) TUSK_TRY(backup::RestoreAllFiles(ContextOf(repository), id, std::move(index)));
+  if (!is_restored) TUSK_TRY(CheckNothingIsLost(backup::RestoreAllFiles(ContextOf(repository), id, index)));
   return CheckRows(id, kWarehouse);
 }
 

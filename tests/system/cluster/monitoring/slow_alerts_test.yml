@@ -8,6 +8,12 @@ tests:
       - {series: 'tusk_namenode_under_replicated_blocks{instance="repairs"}', values: '0x5 90-1x60'}
       - {series: 'tusk_namenode_corrupt_replicas{instance="stuck"}', values: '0x5 1x60'}
       - {series: 'tusk_namenode_corrupt_replicas{instance="repairs"}', values: '0x5 1x10 0x50'}
+      - {series: 'tusk_namenode_backup_old{instance="stuck"}', values: '0x5 1x60'}
+      - {series: 'tusk_namenode_backup_old{instance="repairs"}', values: '0x5 1x10 0x50'}
+      - {series: 'tusk_namenode_backup_partial{instance="stuck"}', values: '0x5 1x60'}
+      - {series: 'tusk_namenode_backup_partial{instance="repairs"}', values: '0x5 1x10 0x50'}
+      - {series: 'tusk_namenode_backup_damaged{instance="stuck"}', values: '0x5 1x60'}
+      - {series: 'tusk_namenode_backup_damaged{instance="repairs"}', values: '0x5 1x10 0x50'}
       - {series: 'tusk_namenode_safe_mode{instance="stuck"}', values: '0x5 1x60'}
       - {series: 'tusk_namenode_safe_mode{instance="repairs"}', values: '0x5 1x8 0x52'}
       - {series: 'tusk_datanode_remaining_bytes{instance="stuck"}', values: '4x65'}
@@ -19,6 +25,9 @@ tests:
         expr: count by (alertname, instance) (ALERTS{area="dfs", instance!="", alertstate="firing"})
         exp_samples:
           - {labels: '{alertname="BlocksUnderReplicated", instance="stuck"}', value: 1}
+          - {labels: '{alertname="BackupOld", instance="stuck"}', value: 1}
+          - {labels: '{alertname="BackupPartial", instance="stuck"}', value: 1}
+          - {labels: '{alertname="BackupDamaged", instance="stuck"}', value: 1}
           - {labels: '{alertname="ReplicasCorrupt", instance="stuck"}', value: 1}
           - {labels: '{alertname="NameNodeInSafeMode", instance="stuck"}', value: 1}
           - {labels: '{alertname="DataNodeFull", instance="stuck"}', value: 1}

@@ -31,6 +31,9 @@ class Backups(unittest.TestCase):
     def states(self):
         return [backup["state"] for backup in json.loads(self.tusk("backups", "list", self.repository, "--json"))]
 
+    def doctor(self):
+        return self.cluster.run("tusk", "doctor", "--json").stdout
+
     def test_an_increment_has_the_changed_blocks_and_outlives_its_base(self):
         first, _ = self.create()
         self.tusk("dfs", "-mv", "/file", "/moved")
@@ -51,23 +54,74 @@ class Backups(unittest.TestCase):
         self.tusk("backups", "expire", self.repository, "--older-than", f"{gap_ms - 1}ms")
         self.assertEqual(self.states(), ["complete"])
 
-    def test_damage_to_any_object_is_found(self):
+    def test_damage_to_any_object_is_found_and_costs_only_its_files(self):
         backup, _ = self.create()
-        for name in "0.pack", "index", "coordinator", "summary", "manifest":
-            file = self.repository / backup / name
+        directory = self.repository / backup
+        pack, = directory.glob("*.pack")
+        for file in [file for file in directory.iterdir() if not file.name.startswith("claim-")]:
             good = file.read_bytes()
-            for bad in good[:-2], good[:25] + bytes([good[25] ^ 1]) + good[26:]:
+            middle = len(good) // 2
+            for bad in good[:-2], good[:middle] + bytes([good[middle] ^ 1]) + good[middle + 1:]:
                 file.write_bytes(bad)
                 self.cluster.expect("tusk", "backups", "verify", self.repository, code=4)
-                if name in ("0.pack", "index", "manifest"):
-                    self.assertIn("damaged", self.cluster.refused("backups", "restore", self.repository, "--path", "/file", "--to", "/copy"))
-                    self.cluster.refused("dfs", "-ls", "/copy")
+            if file == pack:
+                self.assertIn("damaged", self.cluster.refused("backups", "restore", self.repository, "--path", "/file", "--to", "/copy"))
+                self.cluster.refused("dfs", "-ls", "/copy")
+            else:
+                self.assertTrue(self.restored("/file", backup) == self.text, file)
+                self.tusk("dfs", "-rm", "-skipTrash", f"/{backup}")
             file.write_bytes(good)
-        self.assertTrue(self.restored("/file", backup) == self.text)
-        (self.repository / backup / "0.pack").unlink()
+        self.assertEqual(self.states(), ["damaged"])
+        self.assertIn("backup-damaged", self.doctor())
+        self.tusk("backups", "verify", self.repository)
+        self.assertEqual(self.states(), ["complete"])
+        self.assertNotIn("backup-", self.doctor())
+        for name in "0.index", "index", "manifest":
+            copies = {file: file.read_bytes() for file in (directory / name, directory / f"{name}.copy")}
+            for file, good in copies.items():
+                file.write_bytes(good[:-2])
+            self.assertIn("damaged", self.cluster.refused("backups", "restore", self.repository, "--path", "/file", "--to", "/copy"))
+            for file, good in copies.items():
+                file.write_bytes(good)
+        pack.unlink()
         self.assertIn("damaged: /file", self.cluster.refused("backups", "verify", self.repository))
         self.create()
         self.tusk("backups", "verify", self.repository)
+
+    def test_an_encrypted_backup_shows_nothing_and_needs_its_key(self):
+        for name in "key", "other":
+            (self.cluster.scratch / name).touch(0o600)
+            (self.cluster.scratch / name).write_text(seeded_random(name).randbytes(32).hex())
+        self.tusk("dfs", "-put", "-", "/secret-name", stdin="secret-bytes")
+        self.tusk("coord", "create", "/secret-znode", "secret-value")
+        self.create("--key-file", "key")
+        self.assertFalse([file for file in self.repository.glob("*/*") if b"secret-" in file.read_bytes()])
+        for verb in ["create"], ["verify"], ["files"], ["expire", "--keep", "1"], ["restore", "--path", "/file", "--to", "/copy"]:
+            self.assertIn("is encrypted;", self.cluster.refused("backups", verb[0], self.repository, *verb[1:]))
+            self.assertIn("another key", self.cluster.refused("backups", verb[0], self.repository, *verb[1:], "--key-file", "other"))
+        self.assertEqual(self.states(), ["complete"])
+        self.assertIn("/secret-name", self.tusk("backups", "files", self.repository, "--key-file", "key"))
+        self.tusk("backups", "restore", self.repository, "--key-file", "key", "--path", "/file", "--to", "/copy", "--job")
+        self.assertTrue(self.tusk("dfs", "-cat", "/copy") == self.text)
+
+    def test_a_scheduled_run_expires_and_its_age_is_watched(self):
+        settings = ["--set", f"backup.repository={self.repository}", "--set", "backup.keep=2"]
+        for _ in range(3):
+            self.tusk(*settings, "backups", "run", "--verify")
+        self.assertEqual(self.states(), ["complete", "complete"])
+        self.assertNotIn("backup-", self.doctor())
+        self.tusk(*settings, "--set", "backup.max_age=1ms", "backups", "run")
+        self.assertIn("backup-old", self.doctor())
+
+    def test_a_copy_is_no_more_open_than_its_original(self):
+        self.tusk("dfs", "-mkdir", "/private")
+        self.tusk("dfs", "-put", "-", "/private/file", stdin="salaries")
+        self.tusk("dfs", "-chmod", "700", "/private")
+        self.create()
+        for to in "/private/copy", "/copy":
+            self.tusk("backups", "restore", self.repository, "--path", "/private/file", "--to", to)
+            self.cluster.refused("dfs", "-cat", to, user="ann")
+        self.assertEqual(self.tusk("dfs", "-stat", "%a", "/private/copy", "/copy").split(), ["644", "600"])
 
     def test_a_killed_backup_is_never_restored_and_leaves_nothing_for_good(self):
         self.cluster.pause("node1/tasktracker")

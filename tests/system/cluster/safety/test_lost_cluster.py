@@ -1,6 +1,7 @@
 """A secured cluster with three masters is backed up under load, destroyed, and restored with other addresses, nodes and keys."""
 import concurrent.futures
 import json
+import re
 import tempfile
 import threading
 import unittest
@@ -137,7 +138,7 @@ class LostCluster(unittest.TestCase):
             old.kill("all")
         flags += ("--set", f"isolation.read_paths={repository}")
         with LocalCluster("--for-restore", *flags, nodes=3, masters=3) as new:
-            new.tusk("backups", "restore", repository, "--job")
+            new.tusk("backups", "restore", repository, "--job", "--trial")
             new.stop()
             new.flags = new.flags[1:]
             new.start()
@@ -157,6 +158,13 @@ class LostCluster(unittest.TestCase):
                 stored[name] = list(range(1, count + 2))
                 self.assertEqual(sorted(map(int, read(new))), stored[name], name)
             self.assertEqual(new.csv_rows("SELECT count(*) - count(DISTINCT serial) FROM debits"), ["0"])
+            self.assertIn("paused", new.tusk("flow", "list"))
+            self.assertEqual(new.csv_rows("TABLE copied"), ["1"])
+            self.assertEqual(source.query("SELECT count(*) FROM pg_replication_slots WHERE active"), ["0"])
+            self.assertIn("another cluster", new.refused("backups", "create", repository))
+            resumed = new.tusk("backups", "resume")
+            self.assertNotIn("paused", new.tusk("flow", "list"))
+            self.assertEqual(sorted(re.findall(r"The stream (\w+) was running", resumed)), ["events", "lines"])
             for number in range(1, DAYS + 1):
                 release_day(new, number)
             for table in "events", "lines":

@@ -152,7 +152,7 @@ def main() -> None:
 
     install(debian, version, "tusk-dev")
     debian.say("installed")
-    units = [f"/lib/systemd/system/tusk-{name}.service" for name in (*DAEMONS, "collect")]
+    units = [f"/lib/systemd/system/tusk-{name}.service" for name in (*DAEMONS, "collect", "backup")] + ["/lib/systemd/system/tusk-backup.timer"]
     verified = subprocess.run(["systemd-analyze", "verify", "--man=no", f"--root={debian.root}", *units], capture_output=True, text=True, check=False)
     assert verified.returncode == 0 and "tusk" not in verified.stderr, verified.stderr
     for name in (*DAEMONS, "collect"):

@@ -1,1 +1,1 @@
-tusk_test(cluster_backup_test SOURCES repository_test.cc DEPS tusk::cluster_backup_repository)
+tusk_test(cluster_backup_test SOURCES lines_test.cc repository_test.cc seal_test.cc DEPS tusk::cluster_backup_repository)

@@ -4,6 +4,7 @@
 
 #include "cluster/backup/full/expiry.h"
 #include "cluster/backup/full/plan.h"
+#include "cluster/backup/full/reuse.h"
 
 namespace tusk::cluster::backup {
 namespace {
@@ -45,36 +46,47 @@ class MemoryObjects final : public Objects {
   Status Step() { return requests_before_event-- == 0 ? event() : OkStatus(); }
 };
 
-Index IndexOfOneBlock(uint64_t length, uint64_t generation = 1) {
+Segment SegmentOfOneBlock(uint64_t length, uint64_t generation = 1) {
+  Segment segment(2);
+  segment[0].path = "/";
+  segment[1].path = "/file";
+  segment[1].length = length;
+  segment[1].blocks = {{{dfs::BlockId(1), dfs::Generation(generation), length}}};
+  return segment;
+}
+
+// Its pack has the number 0.
+Index WriteFirstBackup(Repository& repository, uint64_t length, uint64_t pack_bytes) {
+  Segment segment = SegmentOfOneBlock(length);
+  EXPECT_EQ(*repository.Begin(1, {"", 7}), 1);
+  EXPECT_TRUE(PlanPacks(1, "", StoredExtents(), &segment).ok());
+  EXPECT_TRUE(repository.objects().Put(ObjectName(PackId{1, 0}), std::string(length, 'a')).ok());
+  EXPECT_TRUE(repository.PutSegment(1, 0, segment).ok());
   Index index;
-  index.entries.resize(2);
-  index.entries[0].path = "/";
-  index.entries[1].path = "/file";
-  index.entries[1].length = length;
-  index.entries[1].blocks = {{{dfs::BlockId(1), dfs::Generation(generation), length}}};
+  IndexTally tally;
+  tally.Add(segment);
+  tally.WriteTo(&index);
+  EXPECT_TRUE(repository.Commit(1, {}, index, {}).ok());
+  EXPECT_TRUE(repository.objects().Put(ObjectName(PackId{1, 0}), std::string(pack_bytes, 'a')).ok());
   return index;
 }
 
 class TwoBackups {
  public:
-  TwoBackups() {
-    PlanPacks(1, "", &index_);
-    objects.stored = {{ObjectName(1, kBegunObject), ""}, {ObjectName(PackId{1, 0}), "abc"}, {ObjectName(2, kBegunObject), ""}};
-    EXPECT_TRUE(repository_.Commit(1, std::nullopt, index_, {}).ok());
-  }
-  Status CommitSecond() { return repository_.Commit(2, 1, index_, {}); }
+  TwoBackups() { EXPECT_EQ(*repository_.Begin(2, {"", 7, 1}), 2); }
+  Status CommitSecond() { return repository_.Commit(2, std::vector<BackupId>{1}, index_, {}); }
   Status ExpireFirst() { return Expire(repository_, {1}).status(); }
   bool CompleteOnesAreWhole() {
     const auto backups = repository_.List();
     return std::ranges::count(*backups, Backup::State::kComplete, &Backup::state) == 0 ||
-           repository_.CheckPacks(index_.entries).ok();
+           objects.stored.contains(ObjectName(PackId{1, 0}));
   }
 
   MemoryObjects objects;
 
  private:
   Repository repository_{objects};
-  Index index_ = IndexOfOneBlock(3);
+  Index index_ = WriteFirstBackup(repository_, 3, 3);
 };
 
 TEST(Repository, ACommitAndAnExpiryMayOverlapAtAnyRequest) {
@@ -114,10 +126,10 @@ TEST(Repository, TwoBackupsThatBeginTogetherGetDifferentIds) {
     BackupId inner = 0;
     objects.requests_before_event = request;
     objects.event = [&] {
-      inner = *repository.Begin(5, "");
+      inner = *repository.Begin(5, {});
       return OkStatus();
     };
-    const BackupId outer = *repository.Begin(5, "");
+    const BackupId outer = *repository.Begin(5, {});
     if (inner == 0) break;
     EXPECT_NE(inner, outer) << request;
   }
@@ -127,7 +139,7 @@ TEST(Repository, TheIdOfAnExpiredBackupIsNotUsedAgain) {
   MemoryObjects objects;
   Repository repository(objects);
   objects.stored[ObjectName(9, kManifestObject)] = ManifestText({9, {}});
-  EXPECT_GT(*repository.Begin(5, ""), 9);
+  EXPECT_GT(*repository.Begin(5, {}), 9);
 }
 
 TEST(Repository, ABackupThatExpiresUnderItsReaderIsNotCalledDamaged) {
@@ -135,32 +147,45 @@ TEST(Repository, ABackupThatExpiresUnderItsReaderIsNotCalledDamaged) {
   Repository repository(backups.objects);
   const Backup first = *repository.Find(1);
   backups.objects.stored.erase(ObjectName(1, kIndexObject));
+  EXPECT_TRUE(repository.ReadIndex(first).ok()) << "it has a copy";
+  backups.objects.stored.erase(ObjectName(1, kIndexObject) + ".copy");
   EXPECT_EQ(repository.ReadIndex(first).status().code(), Code::kCorruption);
   ASSERT_TRUE(backups.ExpireFirst().ok());
   EXPECT_EQ(repository.ReadIndex(first).status().code(), Code::kAborted);
 }
 
-TEST(Expiry, CountsOnlyCompleteBackupsAndSparesARunningOne) {
-  using enum Backup::State;
-  const std::vector<Backup> backups{{1, kComplete}, {2, kComplete}, {3, kUnfinished},
-                                    {4, kComplete}, {5, kDamaged},  {6, kUnfinished}};
-  EXPECT_EQ(ChooseExpired(backups, 2, INT64_MAX), (std::vector<BackupId>{1, 3}));
-  EXPECT_EQ(ChooseExpired(backups, 1, 1), (std::vector<BackupId>{3}));
+TEST(Plan, CopiesOnlyWhatABlockHasGained) {
+  const auto copied = [](Segment segment, uint64_t pack_bytes, uint64_t cluster_id = 7, bool is_damaged = false) {
+    MemoryObjects objects;
+    Repository repository(objects);
+    WriteFirstBackup(repository, 100, pack_bytes);
+    EXPECT_TRUE(!is_damaged || repository.MarkDamaged(1, {{1, 0}}).ok());
+    StoredExtents stored;
+    EXPECT_TRUE(FindStoredExtents(repository, *repository.List(), {cluster_id}, &stored).ok());
+    return BytesOf(PlanPacks(2, "", stored, &segment)->at(0));
+  };
+  EXPECT_EQ(copied(SegmentOfOneBlock(130), 100), 30);
+  EXPECT_EQ(copied(SegmentOfOneBlock(130, 2), 100), 130) << "another generation";
+  EXPECT_EQ(copied(SegmentOfOneBlock(70), 100), 70) << "a shorter block";
+  EXPECT_EQ(copied(SegmentOfOneBlock(130), 99), 130) << "a pack that is cut off";
+  EXPECT_EQ(copied(SegmentOfOneBlock(130), 1000), 130) << "a pack that is mostly unneeded";
+  EXPECT_EQ(copied(SegmentOfOneBlock(130), 100, 8), 130) << "another cluster";
+  EXPECT_EQ(copied(SegmentOfOneBlock(130), 100, 7, true), 130) << "a pack that is known to be damaged";
 }
 
-TEST(Plan, CopiesOnlyWhatABlockHasGained) {
-  Index base = IndexOfOneBlock(100);
-  PlanPacks(1, "", &base);
-  const auto copied = [&base](Index index, uint64_t pack_bytes) {
-    ReuseExtents(base, {{ObjectName(PackId{1, 0}), pack_bytes}}, &index);
-    return BytesOf(PlanPacks(2, "", &index).at(0));
+TEST(StoredExtents, FindsTheSameInMemoryAndInAFile) {
+  const auto begin = [](uint32_t number) {
+    return BlockOffset{dfs::BlockId(number / 3), dfs::Generation(5), number % 3 * kPackBytes};
   };
-  EXPECT_EQ(copied(IndexOfOneBlock(130), 100), 30);
-  EXPECT_EQ(copied(IndexOfOneBlock(130, 2), 100), 130) << "another generation";
-  EXPECT_EQ(copied(IndexOfOneBlock(130), 99), 130) << "a pack that is cut off";
-  EXPECT_EQ(copied(IndexOfOneBlock(130), 1000), 130) << "a pack that is mostly unneeded";
-  base.cluster_id = 7;
-  EXPECT_EQ(copied(IndexOfOneBlock(130), 100), 130) << "another cluster";
+  for (const uint64_t slots_in_memory : {64, 1 << 20}) {
+    StoredExtents stored(slots_in_memory);
+    for (uint32_t number = 0; number < 5000; ++number)
+      ASSERT_TRUE(stored.Add({begin(number % 4000), {.bytes = number + 1}}).ok());
+    for (uint32_t number = 0; number < 4000; ++number)
+      ASSERT_EQ(stored.Find(begin(number))->value().bytes, number + (number < 1000 ? 4001 : 1));
+    EXPECT_FALSE(stored.Find(begin(4000))->has_value());
+    EXPECT_FALSE(stored.Find({dfs::BlockId(1), dfs::Generation(6), 0})->has_value());
+  }
 }
 
 }  // namespace
