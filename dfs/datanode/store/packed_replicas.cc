@@ -40,6 +40,7 @@ Status BlockStore::LoadPacked() {
       LOG(INFO) << "removing the files of " << BlockName(found.block) << ": it is packed";
       TUSK_TRY(storage::RemoveIfThere(disk_, finalized ? layout_.FinalizedData(id) : layout_.RbwData(id)));
       TUSK_TRY(storage::RemoveIfThere(disk_, finalized ? layout_.FinalizedMeta(id, other) : layout_.RbwMeta(id, other)));
+      TUSK_TRY(RemoveSyncMarkers(disk_, layout_, {id, other, 0}));
       used_bytes_ -= it->second.stored_bytes;
       CountOut(id, it->second);
       replicas_.erase(it);

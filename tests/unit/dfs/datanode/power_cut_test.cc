@@ -2,6 +2,7 @@
 #include <map>
 
 #include "dfs/datanode/store/layout.h"
+#include "dfs/datanode/store/sync_markers.h"
 #include "tests/harness/sanitizers.h"
 #include "tests/unit/dfs/datanode/store_fixture.h"
 
@@ -82,6 +83,7 @@ class PowerCut : public StoreFixture {
       const auto files = disk.List(kTestRoot + folder);
       ASSERT_TRUE(files.ok());
       for (const auto& file : *files) {
+        if (ParseSyncMarkerName(file.name)) continue;
         const auto name = ParseReplicaFileName(file.name);
         ASSERT_TRUE(name) << file.name;
         if (!name->generation) data_bytes[name->id] = file.size;
