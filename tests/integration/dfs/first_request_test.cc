@@ -66,7 +66,7 @@ TEST_F(FirstRequest, IsNotHeldUpByAnObstacleThatLasts) {
 }
 
 TEST_F(FirstRequest, WaitsForTheBlockReportsOfAStart) {
-  StartNameNode(2, Status(Code::kSafeMode, "0 of 4 blocks are reported; it leaves safe mode by itself"));
+  StartNameNode(2, Status(Code::kSafeMode, Reason::kAwaitingBlockReports, "0 of 4 blocks are reported"));
   EXPECT_EQ(MakeDirectory(milliseconds(60'000), milliseconds(60'000)), OkStatus());
 }
 
