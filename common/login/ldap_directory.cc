@@ -1,9 +1,19 @@
 #include "common/login/ldap_directory.h"
 
+#include <fcntl.h>
 #include <ldap.h>
+#include <netdb.h>
+#include <netinet/in.h>
+#include <netinet/tcp.h>
+#include <openldap.h>
 #include <openssl/x509.h>
+#include <sys/socket.h>
+#include <unistd.h>
 
 #include <algorithm>
+#include <cerrno>
+#include <system_error>
+#include <vector>
 
 #include "common/login/digests.h"
 #include "common/login/login.h"
@@ -25,7 +35,10 @@ struct OpenLdap {
   }
   SharedLibrary library{"libldap-2.5.so.0", "libldap.so.2"};
   decltype(&ldap_err2string) error_text = library.Find<decltype(ldap_err2string)>("ldap_err2string");
-  decltype(&ldap_initialize) initialize = library.Find<decltype(ldap_initialize)>("ldap_initialize");
+  decltype(&ldap_init_fd) adopt_socket = library.Find<decltype(ldap_init_fd)>("ldap_init_fd");
+  decltype(&ldap_install_tls) install_tls = library.Find<decltype(ldap_install_tls)>("ldap_install_tls");
+  decltype(&ldap_url_parse) parse_url = library.Find<decltype(ldap_url_parse)>("ldap_url_parse");
+  decltype(&ldap_free_urldesc) free_url = library.Find<decltype(ldap_free_urldesc)>("ldap_free_urldesc");
   decltype(&ldap_sasl_bind_s) bind = library.Find<decltype(ldap_sasl_bind_s)>("ldap_sasl_bind_s");
   decltype(&ldap_set_option) set_option = library.Find<decltype(ldap_set_option)>("ldap_set_option");
   decltype(&ldap_start_tls_s) start_tls = library.Find<decltype(ldap_start_tls_s)>("ldap_start_tls_s");
@@ -40,6 +53,83 @@ const OpenLdap& Ldap() {
 struct UnbindLdap {
   void operator()(LDAP* connection) const { Ldap().unbind(connection, nullptr, nullptr); }
 };
+
+Result<net::Endpoint> LdapServerOf(const std::string& url) {
+  LDAPURLDesc* parsed = nullptr;
+  if (Ldap().parse_url(url.c_str(), &parsed) != LDAP_URL_SUCCESS) return InvalidArgument("login.ldap_url is no URL: " + url);
+  const bool has_host = parsed->lud_host != nullptr && parsed->lud_host[0] != '\0';
+  net::Endpoint server{has_host ? parsed->lud_host : "localhost", static_cast<uint16_t>(parsed->lud_port)};
+  Ldap().free_url(parsed);
+  return server;
+}
+
+// Returns the bytes of at least one sockaddr. Unlike Tusk's daemons, a directory may have addresses of IPv6.
+Result<std::vector<std::string>> LdapAddressesOf(const net::Endpoint& server) {
+  addrinfo hints{};
+  hints.ai_socktype = SOCK_STREAM;
+  addrinfo* found = nullptr;
+  if (const int error = ::getaddrinfo(server.host.c_str(), std::to_string(server.port).c_str(), &hints, &found); error != 0)
+    return Unavailable(::gai_strerror(error));
+  const std::unique_ptr<addrinfo, decltype(&::freeaddrinfo)> owner(found, &::freeaddrinfo);
+  std::vector<std::string> addresses;
+  for (const addrinfo* entry = found; entry != nullptr; entry = entry->ai_next)
+    addresses.emplace_back(reinterpret_cast<const char*>(entry->ai_addr), entry->ai_addrlen);
+  return addresses;
+}
+
+// The library would itself try only the first address, because it must be told to connect asynchronously.
+Result<std::unique_ptr<LDAP, UnbindLdap>> ConnectLdap(const std::string& address, const std::string& url) {
+  sockaddr_storage peer{};
+  const auto size = static_cast<socklen_t>(address.copy(reinterpret_cast<char*>(&peer), sizeof peer));
+  const int fd = ::socket(peer.ss_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
+  if (fd < 0) return Unavailable(std::generic_category().message(errno));
+  // On Linux the timeout for sending also ends a connect, with EINPROGRESS.
+  if (::setsockopt(fd, SOL_SOCKET, SO_SNDTIMEO, &kLdapTimeout, sizeof kLdapTimeout) != 0 ||
+      ::connect(fd, reinterpret_cast<const sockaddr*>(&peer), size) != 0 || ::fcntl(fd, F_SETFL, O_NONBLOCK) != 0) {
+    const int error = errno == EINPROGRESS ? ETIMEDOUT : errno;
+    ::close(fd);
+    return Unavailable(std::generic_category().message(error));
+  }
+  const int on = 1;
+  ::setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
+  // The certificate is checked against the host in the URL.
+  LDAP* made = nullptr;
+  if (const int result = Ldap().adopt_socket(fd, LDAP_PROTO_TCP, url.c_str(), &made); result != LDAP_SUCCESS) {
+    ::close(fd);
+    return Unavailable(Ldap().error_text(result));
+  }
+  return std::unique_ptr<LDAP, UnbindLdap>(made);
+}
+
+Status BindAt(const std::string& address, const LdapDirectory::Options& directory, const std::string& name,
+              const std::string& password) {
+  TUSK_ASSIGN(const auto connection, ConnectLdap(address, directory.url));
+  LDAP* const ldap = connection.get();
+  int result = LDAP_SUCCESS;
+  const int version = LDAP_VERSION3, demand = LDAP_OPT_X_TLS_DEMAND, as_client = 0;
+  // The library applies the timeout to TLS's handshake only if it connects asynchronously. Any pointer means "on".
+  const std::pair<int, const void*> options[] = {{LDAP_OPT_PROTOCOL_VERSION, &version},
+                                                 {LDAP_OPT_REFERRALS, LDAP_OPT_OFF},
+                                                 {LDAP_OPT_CONNECT_ASYNC, &version},
+                                                 {LDAP_OPT_NETWORK_TIMEOUT, &kLdapTimeout},
+                                                 {LDAP_OPT_TIMEOUT, &kLdapTimeout},
+                                                 {LDAP_OPT_X_TLS_REQUIRE_CERT, &demand},
+                                                 {LDAP_OPT_X_TLS_CACERTFILE, directory.authorities.c_str()},
+                                                 {LDAP_OPT_X_TLS_NEWCTX, &as_client}};
+  for (const auto& [option, value] : options) {
+    if (result == LDAP_SUCCESS) result = Ldap().set_option(ldap, option, value);
+  }
+  if (result == LDAP_SUCCESS)
+    result = directory.url.starts_with("ldap://") ? Ldap().start_tls(ldap, nullptr, nullptr) : Ldap().install_tls(ldap);
+  if (result == LDAP_SUCCESS) {
+    berval credential{password.size(), const_cast<char*>(password.data())};
+    result = Ldap().bind(ldap, name.c_str(), LDAP_SASL_SIMPLE, &credential, nullptr, nullptr, nullptr);
+    if (result == LDAP_SUCCESS) return OkStatus();
+    if (result > 0 && result != LDAP_BUSY && result != LDAP_UNAVAILABLE)
+      return Denied("the directory does not accept this name and password");
+  }
+  return Unavailable(Ldap().error_text(result));
+}
 
 }  // namespace
 
@@ -57,7 +147,8 @@ Result<std::string> BindNameOf(std::string pattern, const std::string& user) {
   return pattern.replace(hole, kUserHole.size(), escaped);
 }
 
-LdapDirectory::LdapDirectory(Options options) : options_(std::move(options)), hash_key_(RandomBytes(32)) {}
+LdapDirectory::LdapDirectory(Options options, net::Endpoint server)
+    : options_(std::move(options)), server_(std::move(server)), hash_key_(RandomBytes(32)) {}
 
 Result<std::unique_ptr<LdapDirectory>> LdapDirectory::Make(Options options) {
   TUSK_TRY(BindNameOf(options.user_pattern, "user").status());
@@ -67,36 +158,29 @@ Result<std::unique_ptr<LdapDirectory>> LdapDirectory::Make(Options options) {
   if (!Ldap().library.has_all())
     return Status(Code::kUnimplemented, "login.ldap_url needs OpenLDAP's library; install the package libldap-2.5-0 or libldap2");
   if (options.authorities.empty()) options.authorities = X509_get_default_cert_file();
-  return std::unique_ptr<LdapDirectory>(new LdapDirectory(std::move(options)));
+  TUSK_ASSIGN(net::Endpoint server, LdapServerOf(url));
+  return std::unique_ptr<LdapDirectory>(new LdapDirectory(std::move(options), std::move(server)));
 }
 
-Status LdapDirectory::Bind(const std::string& name, const std::string& password) const {
-  LDAP* made = nullptr;
-  int result = Ldap().initialize(&made, options_.url.c_str());
-  const std::unique_ptr<LDAP, UnbindLdap> connection(made);
-  const int version = LDAP_VERSION3, demand = LDAP_OPT_X_TLS_DEMAND, as_client = 0;
-  // The library applies the timeout to TLS's handshake only if it connects asynchronously. Any pointer means "on".
-  const std::pair<int, const void*> options[] = {{LDAP_OPT_PROTOCOL_VERSION, &version},
-                                                 {LDAP_OPT_REFERRALS, LDAP_OPT_OFF},
-                                                 {LDAP_OPT_CONNECT_ASYNC, &version},
-                                                 {LDAP_OPT_NETWORK_TIMEOUT, &kLdapTimeout},
-                                                 {LDAP_OPT_TIMEOUT, &kLdapTimeout},
-                                                 {LDAP_OPT_X_TLS_REQUIRE_CERT, &demand},
-                                                 {LDAP_OPT_X_TLS_CACERTFILE, options_.authorities.c_str()},
-                                                 {LDAP_OPT_X_TLS_NEWCTX, &as_client}};
-  for (const auto& [option, value] : options) {
-    if (result == LDAP_SUCCESS) result = Ldap().set_option(made, option, value);
+Status LdapDirectory::Bind(const std::string& name, const std::string& password) {
+  const auto no_verdict = [this](const Status& why) {
+    return Unavailable("cannot check the password with " + options_.url + ": " + why.message() +
+                       "; is it running, and does login.authorities verify its certificate?");
+  };
+  auto addresses = LdapAddressesOf(server_);
+  if (!addresses.ok()) return no_verdict(addresses.status());
+  std::unique_lock lock(mutex_);
+  std::rotate(addresses->begin(), std::ranges::find(*addresses, last_address_), addresses->end());
+  lock.unlock();
+  Status bound;
+  for (const std::string& address : *addresses) {
+    bound = BindAt(address, options_, name, password);
+    if (bound.code() == Code::kUnavailable) continue;
+    lock.lock();
+    last_address_ = address;
+    return bound;
   }
-  if (result == LDAP_SUCCESS && options_.url.starts_with("ldap://")) result = Ldap().start_tls(made, nullptr, nullptr);
-  if (result == LDAP_SUCCESS) {
-    berval credential{password.size(), const_cast<char*>(password.data())};
-    result = Ldap().bind(made, name.c_str(), LDAP_SASL_SIMPLE, &credential, nullptr, nullptr, nullptr);
-    if (result == LDAP_SUCCESS) return OkStatus();
-    if (result > 0 && result != LDAP_BUSY && result != LDAP_UNAVAILABLE)
-      return Denied("the directory does not accept this name and password");
-  }
-  return Unavailable("cannot check the password with " + options_.url + ": " + Ldap().error_text(result) +
-                     "; is it running, and does login.authorities verify its certificate?");
+  return no_verdict(bound);
 }
 
 Status LdapDirectory::CheckPassword(const std::string& user, const std::string& password) {

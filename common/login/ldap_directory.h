@@ -2,6 +2,7 @@
 //
 // Browsers send the password with every request, so one that was accepted is remembered for a minute, as a keyed hash. After the
 // directory has not answered, checks fail at once for a few seconds, so that they do not pile up.
+// All addresses of the directory's name are tried until one gives a verdict, beginning with the one that gave the last.
 // Errors: kPermissionDenied for a wrong name or password, kUnavailable if the directory gives no verdict.
 // Thread: any; blocks.
 #pragma once
@@ -13,6 +14,7 @@
 
 #include "common/base/clock.h"
 #include "common/base/result.h"
+#include "common/net/endpoint.h"
 
 namespace tusk::login {
 
@@ -29,13 +31,15 @@ class LdapDirectory {
   Status CheckPassword(const std::string& user, const std::string& password);
 
  private:
-  explicit LdapDirectory(Options options);
-  Status Bind(const std::string& name, const std::string& password) const;
+  LdapDirectory(Options options, net::Endpoint server);
+  Status Bind(const std::string& name, const std::string& password);
 
   const Options options_;
+  const net::Endpoint server_;
   const std::string hash_key_;
   std::mutex mutex_;
   std::map<std::string, TimePoint> accepted_until_;
+  std::string last_address_;  // the bytes of a sockaddr
   Status outage_;
   TimePoint outage_until_;
 };

@@ -16,6 +16,7 @@
 
 #include "common/base/clock.h"
 #include "common/base/try.h"
+#include "common/net/host_addresses.h"
 #include "common/net/secure_channel.h"
 #include "common/net/socket_address.h"
 #include "common/net/wire_security.h"
@@ -76,6 +77,24 @@ int AwaitConnect(int fd, TimePoint end) {
   return error;
 }
 
+// Each address gets an equal share of the time that is left, so that a machine that is down does not use up all of it.
+Result<Socket> ConnectToAnyAddress(const Endpoint& peer, TimePoint end, const SocketOptions& options) {
+  TUSK_ASSIGN(const std::vector<sockaddr_in> addresses, ResolveAll(peer));
+  int error = 0;
+  auto untried = std::ssize(addresses);
+  for (const sockaddr_in& address : addresses) {
+    Socket attempt(socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0));
+    if (!attempt.valid()) return FromErrno(errno, "cannot open a socket for " + peer.ToString());
+    ApplyOptions(attempt.fd(), options, IsLoopback(address));
+    const TimePoint now = Clock::System().Now();
+    const TimePoint own_end = now + (end - now) / untried--;
+    error = connect(attempt.fd(), reinterpret_cast<const sockaddr*>(&address), sizeof(address)) == 0 ? 0 : errno;
+    if (error == EINPROGRESS || error == EINTR) error = AwaitConnect(attempt.fd(), own_end);
+    if (error == 0) return attempt;
+  }
+  return ConnectError(peer, error);
+}
+
 // One record for several short parts: each costs a frame, a system call and the peer's wakeup.
 Status WriteTogether(Socket& socket, std::span<iovec> parts) {
   constexpr size_t kRecord = 16 << 10;
@@ -121,14 +140,7 @@ Socket::~Socket() {
 
 Result<Socket> Socket::Connect(const Endpoint& peer, std::chrono::milliseconds timeout, const SocketOptions& options) {
   const TimePoint end = Clock::System().Now() + timeout;
-  TUSK_ASSIGN(const sockaddr_in address, Resolve(peer));
-  Socket result(socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0));
-  if (!result.valid()) return FromErrno(errno, "cannot open a socket for " + peer.ToString());
-  ApplyOptions(result.fd_, options, IsLoopback(address));
-  int error = 0;
-  if (connect(result.fd_, reinterpret_cast<const sockaddr*>(&address), sizeof(address)) != 0) error = errno;
-  if (error == EINPROGRESS || error == EINTR) error = AwaitConnect(result.fd_, end);
-  if (error != 0) return ConnectError(peer, error);
+  TUSK_ASSIGN(Socket result, ConnectToAnyAddress(peer, end, options));
   if (auto stream =
           options.foreign ? nullptr : WireSecurity::Secure(result.fd_, TlsStream::Side::kClient, TlsStream::Use::kBulk)) {
     result.channel_ = std::make_unique<SecureChannel>(std::move(stream), result.fd_);

@@ -3,41 +3,24 @@
 #include <arpa/inet.h>
 #include <fcntl.h>
 #include <glog/logging.h>
-#include <netdb.h>
 #include <netinet/tcp.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
 #include <array>
 #include <cerrno>
-#include <cstring>
-#include <memory>
 #include <system_error>
+#include <vector>
 
+#include "common/base/try.h"
+#include "common/net/host_addresses.h"
 #include "common/net/wire_security.h"
 
 namespace tusk::net {
 
 Result<sockaddr_in> Resolve(const Endpoint& endpoint) {
-  sockaddr_in address{};
-  address.sin_family = AF_INET;
-  address.sin_port = htons(endpoint.port);
-  if (inet_pton(AF_INET, endpoint.host.c_str(), &address.sin_addr) == 1) return address;
-
-  addrinfo hints{};
-  hints.ai_family = AF_INET;
-  hints.ai_socktype = SOCK_STREAM;
-  addrinfo* found = nullptr;
-  const int error = getaddrinfo(endpoint.host.c_str(), nullptr, &hints, &found);
-  const std::unique_ptr<addrinfo, decltype(&freeaddrinfo)> owner(found, &freeaddrinfo);
-  if (error != 0 || found == nullptr) {
-    const std::string why = error == EAI_SYSTEM ? std::generic_category().message(errno) : gai_strerror(error);
-    return Status(
-        error == EAI_AGAIN ? Code::kUnavailable : Code::kNotFound,
-        "cannot find the address of the host \"" + endpoint.host + "\": " + why + "; check the name or use an IPv4 address");
-  }
-  std::memcpy(&address.sin_addr, &reinterpret_cast<const sockaddr_in*>(found->ai_addr)->sin_addr, sizeof(address.sin_addr));
-  return address;
+  TUSK_ASSIGN(const std::vector<sockaddr_in> addresses, ResolveAll(endpoint));
+  return addresses.front();
 }
 
 bool IsLoopback(const sockaddr_in& address) { return (ntohl(address.sin_addr.s_addr) >> 24) == 127; }

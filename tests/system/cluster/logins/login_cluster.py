@@ -16,13 +16,17 @@ class LoginTest(unittest.TestCase):
         return {}
 
     @classmethod
+    def environment(cls):
+        return {}
+
+    @classmethod
     def setUpClass(cls):
         cls.realm = cls.enterClassContext(KerberosRealm())
         cls.keytab = cls.realm.keytab("tusk", "HTTP/elsewhere")
         settings = {"login.kerberos_keytab": str(cls.keytab), "login.kerberos_principal": PRINCIPAL, "login.hadoop_protection": "privacy",
                     "login.proxy_users": "hue for ann from 127.0.0.0/8; far for * from 10.0.0.0/8"} | cls.settings()
         cls.cluster = LocalCluster("--secure", *set_flags(settings), masters=cls.masters)
-        cls.cluster.env |= cls.realm.env
+        cls.cluster.env |= cls.realm.env | cls.environment()
         cls.enterClassContext(cls.cluster)
         cls.urls = {name: process["url"].replace("http:", "https:").rstrip("/") for name, process in cls.cluster.processes().items() if process.get("url")}
         cls.doctor_before_keys = cls.cluster.run("tusk", "doctor").stdout

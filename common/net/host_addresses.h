@@ -1,0 +1,18 @@
+// All addresses of a host, for clients that try one after the other.
+//
+// Thread: any; blocks for as long as the resolver takes.
+#pragma once
+
+#include <netinet/in.h>
+
+#include <vector>
+
+#include "common/base/result.h"
+#include "common/net/endpoint.h"
+
+namespace tusk::net {
+
+// Returns at least one IPv4 address, and each once, in the resolver's order. kNotFound: no such host.
+Result<std::vector<sockaddr_in>> ResolveAll(const Endpoint& endpoint);
+
+}  // namespace tusk::net
