@@ -6,6 +6,7 @@
 
 #include "dfs/namenode/image/snapshots.h"
 #include "dfs/namenode/member.h"
+#include "dfs/namenode/ops/note_synced.h"
 #include "dfs/namenode/ops/operation.h"
 #include "dfs/namenode/storage_folder.h"
 
@@ -34,6 +35,8 @@ Task<Status> AdmitBackup(Core& core, const CallContext& call, std::string user) 
 // Returns the index of an image that holds everything acknowledged so far.
 Task<Result<coordination::LogIndex>> SaveImageForBackup(Core& core) {
   if (core.safe_mode.disk_full()) co_return Status(Code::kNoSpace, "no image can be written: " + core.safe_mode.reason());
+  const Status noted = co_await NoteAllSyncedLengths(core);
+  LOG_IF(WARNING, !noted.ok()) << "the backup may lack the synced lengths of open files: " << noted;
   TUSK_CO_ASSIGN(const SavedImage saved, co_await core.snapshots->SaveAtLeast(core.state->applied()));
   co_return saved.applied;
 }

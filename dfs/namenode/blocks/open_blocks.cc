@@ -39,6 +39,12 @@ void MarkDamagedReplicas(const OpenBlockView& view, OpenBlock& open) {
   }
 }
 
+// Only a probe shows that a node lacks the bytes that the namespace knows of, as after the restore of a backup.
+bool HasUnconfirmedBytes(const std::optional<OpenBlockView>& view) {
+  const auto is_unasked = [](const OpenBlockView::Holder& holder) { return IsReadable(holder.duty) && !holder.replica; };
+  return view && view->block.length > 0 && std::ranges::any_of(view->holders, is_unasked);
+}
+
 }  // namespace
 
 void OpenBlocks::BecomeLeader(uint64_t term) {
@@ -132,15 +138,16 @@ void OpenBlocks::TakeAnswer(DataNodeId node, uint64_t probe, const ProbedReplica
   if (replica.is_damaged || !open.lost.empty()) visit_next_.insert(replica.block.id);
 }
 
-void OpenBlocks::Tick(bool act) {
+void OpenBlocks::Tick(bool leads, bool act) {
   const bool has_new_duties = RefreshDuties();
   if (has_new_duties || act != acts_) urgent_ = with_.table.open.size();
   acts_ = act;
   std::set<BlockId> ids = std::exchange(visit_next_, {});
+  const bool is_urgent = leads && urgent_ > 0;
   TakeTurn(ids);
   std::vector<BlockId> due;
   for (const BlockId id : ids) {
-    if (Visit(id)) due.push_back(id);
+    if (Visit(id) || (is_urgent && HasUnconfirmedBytes(Describe(id, 0)))) due.push_back(id);
   }
   if (!due.empty()) Probe(due);
 }

@@ -38,8 +38,8 @@ class OpenBlocks {
   void OnPolicy(std::function<uint8_t(InodeId)> policy_of) { policy_of_ = std::move(policy_of); }
   // Answers to the probes of earlier terms no longer count.
   void BecomeLeader(uint64_t term);
-  // Counts the blocks that lack replicas and, if `act`, repairs them.
-  void Tick(bool act);
+  // Counts the blocks that lack replicas and, if `act`, repairs them. A leader asks for known bytes even before it may act.
+  void Tick(bool leads, bool act);
   uint64_t under_replicated() const { return under_replicated_.size(); }
   uint64_t missing() const { return missing_.size(); }
   // How many open blocks keep this node from leaving service.

@@ -31,7 +31,7 @@ void BlockManager::Tick(bool hold) {
   standing.Tick();
   table_.Refill(kRefilledPerTick);
   const bool act = leads_ && !IsTakingOver() && !hold && table_.queues_started();
-  open_blocks.Tick(act);
+  open_blocks.Tick(leads_, act);
   if (leads_ && !IsTakingOver()) PlanRepairs();
   if (act) Plan();
   store_.SoftDone();

@@ -1,5 +1,7 @@
 // note_synced: records how many bytes of open blocks are on their DataNodes' disks. A sync does not involve the NameNode, so it
-// probes the DataNodes before it takes a snapshot. Afterwards such a block is like one that was reopened for an append.
+// probes the DataNodes before a snapshot or a backup. Afterwards such a block is like one that was reopened for an append.
+#include "dfs/namenode/ops/note_synced.h"
+
 #include <algorithm>
 #include <span>
 
@@ -11,6 +13,10 @@ namespace {
 // After this time, the answers of some of a block's nodes are enough.
 constexpr std::chrono::seconds kProbePatience{2};
 constexpr size_t kSyncedBlocksPerEntry = 1000;
+constexpr int kNoteAttemptsForBackup = 3;
+
+// What to do about a block whose length no DataNode tells.
+enum class UnknownLength { kFail, kSkip };
 
 struct SyncedBlock {
   InodeId file;
@@ -30,13 +36,15 @@ std::vector<BlockId> OpenBlocksBelow(const Core& core, InodeId directory) {
 }
 
 // Returns those of the blocks that have more synced bytes than the namespace knows.
-Result<std::vector<SyncedBlock>> GrownBlocks(const Core& core, const std::vector<BlockId>& ids, uint64_t probe) {
+Result<std::vector<SyncedBlock>> GrownBlocks(const Core& core, const std::vector<BlockId>& ids, uint64_t probe,
+                                             UnknownLength unknown) {
   std::vector<SyncedBlock> grown;
   for (const BlockId id : ids) {
     const auto view = core.blocks.open_blocks.Describe(id, probe);
     const auto file = core.blocks.blocks().FileOfOpen(id);
     if (!view || !file) continue;
     const auto length = SyncedLength(*view);
+    if (!length && unknown == UnknownLength::kSkip) continue;
     if (!length) {
       const std::string path = FullPath(core.state->view(), *file);
       return Status(view->Tally().readable() == 0 ? Code::kFailedPrecondition : Code::kUnavailable,
@@ -54,6 +62,31 @@ void FillSyncedBlocks(std::span<const SyncedBlock> blocks, edit::Edit::Builder e
     list[i].setInode(blocks[i].file.value());
     SetEditBlock(blocks[i].block, list[i].initBlock());
   }
+}
+
+Task<Status> ProbeAndNote(Core& core, InodeId directory, TimePoint deadline, UnknownLength unknown) {
+  const std::vector<BlockId> ids = OpenBlocksBelow(core, directory);
+  if (ids.empty()) co_return OkStatus();
+  const uint64_t probe = core.blocks.open_blocks.Probe(ids);
+  const TimePoint patient_until = core.clock.Now() + kProbePatience;
+  std::function<bool()> is_answered = [&core, waiting = ids, probe, patient_until]() mutable {
+    for (; !waiting.empty(); waiting.pop_back()) {
+      const auto view = core.blocks.open_blocks.Describe(waiting.back(), probe);
+      if (view && !core.blocks.open_blocks.IsAnswered(*view)) return core.clock.Now() >= patient_until;
+    }
+    return true;
+  };
+  TUSK_CO_TRY(co_await core.waiters.Wait(ids, std::move(is_answered), deadline));
+  TUSK_CO_ASSIGN(const std::vector<SyncedBlock> grown, GrownBlocks(core, ids, probe, unknown));
+  if (grown.empty()) co_return OkStatus();
+  if (core.safe_mode.on()) co_return core.safe_mode.Refusal("the lengths of open files are not recorded in safe mode");
+  TUSK_CO_TRY(SkipStampsOnce(core));
+  for (size_t begin = 0; begin < grown.size(); begin += kSyncedBlocksPerEntry) {
+    const auto some = std::span(grown).subspan(begin, std::min(kSyncedBlocksPerEntry, grown.size() - begin));
+    const auto noted = co_await ProposeOwn(core, [some](edit::Edit::Builder edit) { FillSyncedBlocks(some, edit); });
+    TUSK_CO_TRY(noted.status());
+  }
+  co_return OkStatus();
 }
 
 }  // namespace
@@ -86,25 +119,17 @@ Status Apply(Transaction& tx, const EditContext&, EditOf<EditKind::NOTE_SYNCED> 
 }
 
 Task<Status> NoteSyncedLengths(Core& core, InodeId directory, TimePoint deadline) {
-  const std::vector<BlockId> ids = OpenBlocksBelow(core, directory);
-  if (ids.empty()) co_return OkStatus();
-  const uint64_t probe = core.blocks.open_blocks.Probe(ids);
-  const TimePoint patient_until = core.clock.Now() + kProbePatience;
-  std::function<bool()> is_answered = [&core, waiting = ids, probe, patient_until]() mutable {
-    for (; !waiting.empty(); waiting.pop_back()) {
-      const auto view = core.blocks.open_blocks.Describe(waiting.back(), probe);
-      if (view && !core.blocks.open_blocks.IsAnswered(*view)) return core.clock.Now() >= patient_until;
-    }
-    return true;
-  };
-  TUSK_CO_TRY(co_await core.waiters.Wait(ids, std::move(is_answered), deadline));
-  TUSK_CO_ASSIGN(const std::vector<SyncedBlock> grown, GrownBlocks(core, ids, probe));
-  for (size_t begin = 0; begin < grown.size(); begin += kSyncedBlocksPerEntry) {
-    const auto some = std::span(grown).subspan(begin, std::min(kSyncedBlocksPerEntry, grown.size() - begin));
-    const auto noted = co_await ProposeOwn(core, [some](edit::Edit::Builder edit) { FillSyncedBlocks(some, edit); });
-    TUSK_CO_TRY(noted.status());
+  return ProbeAndNote(core, directory, deadline, UnknownLength::kFail);
+}
+
+// An entry is refused as a whole if the pipeline of one of its blocks has been recovered since the probe.
+Task<Status> NoteAllSyncedLengths(Core& core) {
+  Status noted;
+  for (int attempt = 0; attempt < kNoteAttemptsForBackup && !core.safe_mode.on(); ++attempt) {
+    noted = co_await ProbeAndNote(core, kRootInode, core.clock.Now() + 2 * kProbePatience, UnknownLength::kSkip);
+    if (noted.ok() || !core.leads()) break;
   }
-  co_return OkStatus();
+  co_return noted;
 }
 
 }  // namespace tusk::dfs::namenode

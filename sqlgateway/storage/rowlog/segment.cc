@@ -56,6 +56,12 @@ Result<std::optional<Position>> EndOf(dfs::FileSystem& files, const std::string&
     }
     return std::optional(PositionOf(marks.segment, length));
   }
+  if (file.status().code() == Code::kUnavailable) {
+    return file.status().WithMessage(file.status().message() +
+                                     "; if its data is lost for good, as after restoring an older NameNode, give up the last "
+                                     "ingested rows with `tusk dfs -rm -r " +
+                                     log_folder + "`");
+  }
   if (file.status().code() != Code::kNotFound) return file.status();
   TUSK_ASSIGN(const bool has_log, files.Exists(log_folder));
   if (has_log) return file.status();

@@ -1,6 +1,7 @@
 """The drill of `tusk backup` and `tusk restore`: all masters lose their directories while workers and clients live on."""
 import base64
 import contextlib
+import json
 import re
 import shutil
 import socket
@@ -111,6 +112,49 @@ class Backup(unittest.TestCase):
         wait_until(lambda: status(self.cluster, "namenode").get("live_nodes") == 2, "the DataNodes register")
         self.tusk("dfsadmin", "-safemode", "forceExit")
         self.assertEqual(self.tusk("dfs", "-cat", "/upload"), "x" * (5 << 20) + "end")
+
+    def test_fsck_reports_the_synced_bytes_of_an_open_file_that_was_deleted_after_the_backup(self):
+        self.start("--ingest", "--set", "dfs.lease_soft_limit=1s")
+        segments = {}
+        for table in ("kept", "lost"):
+            self.tusk("sql", "-c", f"CREATE TABLE {table} (id int)")
+            self.tusk("ingest", "load", table, "-", stdin='{"id": 1}\n')
+            segments[table] = self.tusk("dfs", "-ls", "-C", f"/user/tusk/warehouse/public/{table}/_row_log/*").split()[-1]
+            self.assertIn(segments[table], self.tusk("dfsadmin", "-listOpenFiles"))
+        self.tusk("backup", "backup", "namenode")
+        self.tusk("cluster", "kill", "ingest")
+        block = re.search(r"blk_(\d+)", self.tusk("fsck", segments["lost"], "-openforwrite", "-files", "-blocks"))[1]
+        self.assertTrue(list(self.data.glob(f"node*/**/*{block}*")))
+        self.tusk("dfs", "-rm", "-skipTrash", segments["lost"])
+        wait_until(lambda: not list(self.data.glob(f"node*/**/*{block}*")), "the replicas are deleted")
+        self.lose("namenode")
+        self.tusk("restore", "backup")
+        self.cluster.run("tusk", "cluster", "restart", "namenode")
+        wait_until(lambda: status(self.cluster, "namenode").get("live_nodes") == 2, "the DataNodes register")
+        self.tusk("dfsadmin", "-safemode", "forceExit")
+
+        def damaged():
+            return json.loads(self.cluster.run("tusk", "fsck", "/", "--json").stdout)["damagedFiles"]
+
+        wait_until(lambda: damaged() == [segments["lost"]], "fsck lists the file", 8)
+        # Lease recovery must not close it as an empty file.
+        for segment in reversed(segments.values()):
+            self.cluster.run("tusk", "debug", "recoverLease", "-path", segment)
+        wait_until(lambda: segments["kept"] not in self.tusk("dfsadmin", "-listOpenFiles"), "the other file is recovered")
+        self.assertEqual(damaged(), [segments["lost"]])
+        self.assertEqual(self.tusk("sql", "-Atc", "SELECT id FROM kept"), "1\n")
+        log = segments["lost"].rpartition("/")[0]
+        self.assertRegex(self.cluster.refused("sql", "-c", "SELECT id FROM lost"), f"tusk dfs -rm -r .*{log.rpartition('/')[2]}")
+        self.tusk("dfs", "-rm", "-r", "-skipTrash", log)
+        self.assertEqual((damaged(), self.tusk("sql", "-Atc", "SELECT count(*) FROM lost")), ([], "0\n"))
+
+    def test_an_open_file_whose_datanodes_are_down_does_not_prevent_a_backup(self):
+        self.start("--ingest")
+        self.tusk("sql", "-c", "CREATE TABLE t (id int)")
+        self.tusk("ingest", "load", "t", "-", stdin='{"id": 1}\n')
+        for node in ("node1", "node2"):
+            self.cluster.kill(f"{node}/datanode")
+        self.assertIn("is complete", self.tusk("backup", "backup", "namenode"))
 
     def test_all_masters_return_from_a_backup_taken_under_load_and_reuse_no_id(self):
         self.start()

@@ -182,7 +182,7 @@ class LostRowLog(unittest.TestCase):
     def test_is_an_error_until_the_operator_gives_the_rows_up(self):
         sql("CREATE TABLE restored (id int)")
         cluster.tusk("ingest", "load", "restored", "-", stdin='{"id": 1}\n')
-        # A restored NameNode closes a segment without a byte if its open block was deleted after the backup.
+        # A NameNode that is restored from a copy of its directory closes a segment without a byte if its open block was deleted since.
         segment = cluster.tusk("dfs", "-ls", "-C", f"{PUBLIC}/restored/_row_log/*").split()[-1]
         cluster.tusk("dfs", "-put", "-f", "-", segment + ".empty")
         cluster.tusk("dfs", "-rm", "-skipTrash", segment)
