@@ -15,6 +15,7 @@
 #include "common/cli/command_line.h"
 #include "common/cli/duration_flag.h"
 #include "common/login/delegation_token.h"
+#include "common/login/named_users.h"
 #include "common/net/cancelled_token.h"
 #include "common/net/revoked_user.h"
 #include "common/net/wide_aes.h"
@@ -36,7 +37,7 @@ constexpr std::string_view kSecurityProgram = "tusk security";
 struct SecurityFlags {
   std::string directory, user, file, hadoop, token_id, renewed = "daemon";
   std::vector<std::string> hosts;
-  bool daemon = false, json = false;
+  bool daemon = false, json = false, exact = false;
   int token_days = 30, certificate_days = 825;
 };
 
@@ -92,11 +93,6 @@ Result<std::vector<net::Endpoint>> TokenRegistryOf(const config::Config& config)
 }
 
 Result<net::Identity> TokenToRevoke(const SecurityFlags& flags) {
-  if (!flags.user.empty()) {
-    TUSK_TRY(net::CheckUserName(flags.user));
-    if (flags.user == LoginName()) return InvalidArgument("cannot revoke " + flags.user + ", as whom this command runs");
-    return net::AllCredentialsOf(flags.user);
-  }
   std::string text = flags.token_id;
   if (!flags.file.empty()) {
     TUSK_ASSIGN(text, storage::ReadFile(storage::Disk::Posix(), flags.file, 1 << 20));
@@ -118,7 +114,29 @@ Status RevokeNamedToken(const SecurityFlags& flags, const config::Config& config
   TUSK_ASSIGN(const net::Identity token, TokenToRevoke(flags));
   TUSK_ASSIGN(const auto namenodes, TokenRegistryOf(config));
   TUSK_TRY(security::RevokeToken(namenodes, token).WithContext("cannot revoke " + net::ToText(token)));
-  std::printf("revoked %s\n", (flags.user.empty() ? net::ToText(token) : "all credentials of " + flags.user).c_str());
+  std::printf("revoked %s\n", net::ToText(token).c_str());
+  return OkStatus();
+}
+
+Result<std::vector<std::string>> UsersToRevoke(const SecurityFlags& flags, const config::Config& config) {
+  if (flags.exact) {
+    TUSK_TRY(net::CheckUserName(flags.user));
+    return std::vector{flags.user};
+  }
+  auto users = login::UsersNamed(config, flags.user);
+  if (users.ok() || !net::CheckUserName(flags.user).ok()) return users;
+  return InvalidArgument(users.status().message() + ", or add --exact if tokens or certificates have this very name");
+}
+
+Status RevokeNamedUser(const SecurityFlags& flags, const config::Config& config) {
+  TUSK_ASSIGN(const std::vector<std::string> users, UsersToRevoke(flags, config));
+  if (std::ranges::count(users, LoginName()) > 0)
+    return InvalidArgument("cannot revoke " + LoginName() + ", as whom this command runs");
+  TUSK_ASSIGN(const auto namenodes, TokenRegistryOf(config));
+  for (const std::string& user : users) {
+    TUSK_TRY(security::RevokeToken(namenodes, net::AllCredentialsOf(user)).WithContext("cannot revoke " + user));
+    std::printf("revoked all credentials of %s\n", user.c_str());
+  }
   return OkStatus();
 }
 
@@ -219,9 +237,11 @@ int RunSecurity(const std::vector<std::string>& arguments, const config::Config&
   CLI::App* revoke = app.add_subcommand("revoke", "Revoke one token for good; every daemon refuses it within about a second");
   CLI::Option* id = revoke->add_option("TOKEN_ID", flags.token_id, "The token's ID, from `tusk security tokens`");
   revoke->add_option("--file", flags.file, "A file with the token, instead of its ID")->excludes(id);
-  revoke->add_option("--user", flags.user, "All tokens and certificates of this name instead, also future ones")
-      ->excludes(id)
-      ->excludes("--file");
+  CLI::Option* user =
+      revoke->add_option("--user", flags.user, "All logins of this user or Kerberos principal instead, also future ones");
+  user->excludes(id)->excludes("--file");
+  revoke->add_flag("--exact", flags.exact, "Take the user's name as it is written, whatever Kerberos or LDAP make of it")
+      ->needs(user);
   revoke->footer("Example: tusk security revoke tusk:user:1767225600:ann");
   CLI::App* certificate = with_folder(app.add_subcommand("certificate", "Make a certificate for a user or a daemon"));
   certificate->add_option("NAME", flags.user, "The user's name; of a daemon any")->required();
@@ -251,7 +271,7 @@ int RunSecurity(const std::vector<std::string>& arguments, const config::Config&
   }
   const auto finish = [](const Status& status) { return status.ok() ? cli::kExitOk : cli::Fail(kSecurityProgram, status); };
   if (show->parsed()) return ShowSelf(config);
-  if (revoke->parsed()) return finish(RevokeNamedToken(flags, config));
+  if (revoke->parsed()) return finish(flags.user.empty() ? RevokeNamedToken(flags, config) : RevokeNamedUser(flags, config));
   if (!flags.hadoop.empty()) return finish(GiveHadoopFiles(flags, token->count("--days") > 0, config));
   if (FolderOf(flags, config).empty()) {
     std::fprintf(stderr, "%s: which cluster? give --dir DIR, or set security.secret_file\n",

@@ -177,19 +177,22 @@ Status Gateway::Impl::Open() {
     rules.has_tls = true;
   }
   const std::string authentication = config.Get(kAuthentication);
+  rules.logins = login::Logins::InUse();
+  rules.expects_tickets = authentication == "gss";
+  if (rules.expects_tickets && (rules.logins == nullptr || rules.logins->keytab().empty()))
+    return InvalidArgument("sql.authentication is gss, so login.kerberos_keytab must be set");
   if (authentication == "scram-sha-256") {
     if (config.Get(kUsersFile).empty())
       return InvalidArgument("sql.authentication is scram-sha-256, so sql.users_file must be set");
     TUSK_ASSIGN(Users users, Users::Read(config.Get(kUsersFile)));
     rules.users = std::make_shared<const Users>(std::move(users));
-  } else if (authentication == "trust" && security != nullptr && security->secret()) {
+  } else if (authentication != "trust" && authentication != "gss") {
+    return InvalidArgument("sql.authentication is trust, gss or scram-sha-256, not \"" + authentication + "\"");
+  } else if (security != nullptr && security->secret()) {
     rules.check_password = [secret = *security->secret()](const std::string& user, const std::string& password) {
       return net::IsTokenOf(user, password, secret);
     };
-  } else if (authentication != "trust") {
-    return InvalidArgument("sql.authentication is trust or scram-sha-256, not \"" + authentication + "\"");
   }
-  rules.logins = login::Logins::InUse();
   if (rules.logins != nullptr) login_work.emplace(WorkerPool::Options{.name = "logins", .threads = 8, .queue_limit = 256});
   const auto run_blocking = [this](std::function<void()> work, std::function<void()> then) {
     return login_work->TrySubmit([this, work = std::move(work), then = std::move(then)]() mutable {

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "common/net/token_state.h"
 #include "sqlgateway/server/gateway/messages.h"
 #include "sqlgateway/values/protocol/sql_error.h"
 
@@ -79,8 +80,7 @@ Handshake::Next Handshake::TakeStart(const Rules& rules, std::string_view bytes,
     case StartupPacket::Kind::kSession: break;
   }
   if (packet_.minor > 0 || !packet_.unknown.empty()) *out += Negotiate(packet_);
-  // The server must choose the method. A client asks for GSS encryption only if it has a ticket.
-  if (asked_for_gss_ && rules.users == nullptr && rules.logins != nullptr && !rules.logins->keytab().empty()) {
+  if (WantsTicket(rules)) {
     if (!encrypted_) return Refuse(sqlstate::kWrongPassword, "this gateway takes tickets in TLS alone; set sslmode=require", out);
     kerberos_ = std::make_unique<login::KerberosAcceptor>(rules.logins->keytab());
     *out += Authentication(kGssStart);
@@ -93,10 +93,7 @@ Handshake::Next Handshake::TakeStart(const Rules& rules, std::string_view bytes,
     *out += Authentication(kPlainPassword);
     return Next::kMore;
   }
-  if (rules.users == nullptr) {
-    *out += Authentication(kOk);
-    return Next::kSession;
-  }
+  if (rules.users == nullptr) return AdmitByName(out);
   Users::Found user = rules.users->Find(packet_.user);
   scram_ = std::make_unique<ScramServer>(std::move(user.verifier), user.known, RandomNonce());
   *out += Authentication(kSasl, std::string(kScramMechanism) + std::string(2, '\0'));
@@ -136,8 +133,23 @@ Handshake::Next Handshake::TakePassword(const Rules& rules, std::string_view byt
   }
   *out += Authentication(is_first ? kSaslContinue : kSaslFinal, *answer);
   if (is_first) return Next::kMore;
-  *out += Authentication(kOk);
   scram_.reset();
+  return AdmitByName(out);
+}
+
+// The server must choose the method. A client asks for GSS encryption only if it has a ticket. Tusk's own programs have tokens.
+bool Handshake::WantsTicket(const Rules& rules) const {
+  if (rules.users != nullptr || rules.logins == nullptr || rules.logins->keytab().empty()) return false;
+  const auto program = packet_.settings.find("application_name");
+  const bool is_of_tusk = program != packet_.settings.end() && (program->second + " ").starts_with("tusk ");
+  return asked_for_gss_ || (rules.expects_tickets && !is_of_tusk);
+}
+
+Handshake::Next Handshake::AdmitByName(std::string* out) {
+  token_ = net::Identity{packet_.user, 0};
+  if (const Status valid = net::CheckNotRevoked(*token_); !valid.ok())
+    return Refuse(sqlstate::kWrongPassword, valid.message(), out);
+  *out += Authentication(kOk);
   return Next::kSession;
 }
 
@@ -153,8 +165,8 @@ Handshake::Next Handshake::Admit(const Result<login::Login>& login, std::string*
   if (!login.ok()) return Refuse(sqlstate::kWrongPassword, login.status().message(), out);
   if (login->token.user != packet_.user) {
     return Refuse(sqlstate::kWrongPassword,
-                  "the ticket is that of " + login->token.user + ", not of " + packet_.user +
-                      "; log in with that name, or set gssencmode=disable to use a password",
+                  "the ticket is that of " + login->token.user + ", not of " + packet_.user + "; log in with that name" +
+                      (asked_for_gss_ ? ", or set gssencmode=disable to use a password" : ""),
                   out);
   }
   token_ = login->token;

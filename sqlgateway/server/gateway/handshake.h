@@ -25,6 +25,7 @@ class Handshake {
     // a function that checks a password, which the client sends as it is, and therefore in TLS alone.
     std::function<bool(const std::string& user, const std::string& password)> check_password = {};
     const login::Logins* logins = nullptr;  // Kerberos and further kinds of passwords
+    bool expects_tickets = false;           // also of clients that have not asked for GSS encryption
   };
   enum class Next {
     kMore,     // bytes of the client
@@ -40,12 +41,14 @@ class Handshake {
   Next RunBlockedStep(const Rules& rules, std::string* out);
 
   const StartupPacket& packet() const { return packet_; }
-  // The token that the login stands for, if any.
+  // The token that the login stands for. It has no expiry if the user has logged in without one.
   const std::optional<net::Identity>& token() const { return token_; }
 
  private:
   Next TakeStart(const Rules& rules, std::string_view bytes, size_t* done, std::string* out);
   Next TakePassword(const Rules& rules, std::string_view bytes, size_t* done, std::string* out);
+  bool WantsTicket(const Rules& rules) const;
+  Next AdmitByName(std::string* out);
   Next Admit(const Result<login::Login>& login, std::string* out);
   Next Refuse(std::string_view code, const std::string& why, std::string* out) const;
 

@@ -1,5 +1,7 @@
 """Kerberos for WebHDFS, the console, SQL and `tusk login`."""
+import getpass
 import json
+import sys
 from pathlib import Path
 
 import maven
@@ -88,3 +90,51 @@ class Tickets(LoginTest):
         self.cluster.tusk("security", "revoke", "--user", "cat")
         self.assertRegex(self.web_user(ticket="cat"), "^401")
         wait_until(lambda: "revoked" in self.sql_user("cat", self.realm.ticket("cat")), "the gateway's refusal")
+
+    def test_a_principal_is_revoked_as_its_user(self):
+        self.assertEqual(self.web_user(ticket="dan"), "dan")
+        self.assertIn("as the user dan", self.cluster.refused("security", "revoke", "--user", f"dan@{REALM.lower()}"))
+        self.assertIn("to no user", self.cluster.refused("security", "revoke", "--user", "dan@ELSEWHERE"))
+        self.assertIn("as whom this command runs", self.cluster.refused("security", "revoke", "--user", f"{getpass.getuser()}@{REALM}"))
+        self.assertEqual(self.cluster.tusk("security", "revoke", "--user", f"dan@{REALM}", "--exact"), f"revoked all credentials of dan@{REALM}\n")
+        self.assertEqual(self.web_user(ticket="dan"), "dan")
+        self.assertEqual(self.cluster.tusk("security", "revoke", "--user", f"dan@{REALM}"), "revoked all credentials of dan\n")
+        self.assertRegex(self.web_user(ticket="dan"), "^401")
+
+
+# PyPI has the package gssapi only as source, so this takes the system's.
+ASYNCPG_USER = """
+import asyncio, sys
+import asyncpg
+sys.path.append("/usr/lib/python3/dist-packages")
+
+async def main(host, port, user):
+    connection = await asyncpg.connect(host=host, port=int(port), user=user, database="tusk", ssl="require")
+    print(await connection.fetchval("SELECT current_user"))
+    await connection.close()
+
+asyncio.run(main(*sys.argv[1:]))
+"""
+
+
+class TicketsForAllSqlClients(LoginTest):
+    @classmethod
+    def settings(cls):
+        return {"sql.authentication": "gss"}
+
+    def test_asyncpg_logs_in(self):
+        host, port = self.cluster.sql_address()
+        self.assertEqual(self.cluster.output(Path(sys.executable), "-c", ASYNCPG_USER, host, str(port), "ann", env=self.realm.ticket("ann")), "ann\n")
+
+    def test_psql_logs_in_without_asking_for_gss_encryption(self):
+        env = self.realm.ticket("ann") | {"PGGSSENCMODE": "disable"}
+        self.assertEqual(self.sql_user("ann", env), "ann")
+        self.assertIn("the ticket is that of ann", self.sql_user("bob", env))
+        self.assertIn("in TLS alone", self.sql_user("ann", env | {"PGSSLMODE": "disable"}))
+
+    def test_only_tusks_programs_are_asked_for_a_password(self):
+        self.assertEqual(self.cluster.tusk("sql", "-Atc", "SELECT current_user", user="bob"), "bob\n")
+        env = {"PGPASSWORD": self.cluster.token_file("bob").read_text().strip()}
+        self.assertIn("GSSAPI", self.sql_user("bob", env))
+        self.assertEqual(self.sql_user("bob", env | {"PGAPPNAME": "tusk report"}), "bob")
+        self.assertIn("is no token", self.sql_user("bob", {"PGAPPNAME": "tusk report", "PGPASSWORD": "wrong"}))

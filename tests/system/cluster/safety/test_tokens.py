@@ -1,4 +1,5 @@
 """Revoked tokens, the tokens of jobs, and certificates that are replaced while the cluster runs."""
+import contextlib
 import re
 import socket
 import ssl
@@ -9,6 +10,7 @@ import time
 import unittest
 from pathlib import Path
 
+import psycopg
 import pytest
 from local_cluster import BIN, LocalCluster
 from secured_jobs import add_user, run_mapper, waiting_job
@@ -159,3 +161,29 @@ class ClusterWithCertificatesAlone(unittest.TestCase):
         script = cluster.scratch / "show.sh"
         script.write_text(f"cat >/dev/null; {BIN}/tusk security show | head -n 1; cat {files}/daemon_key.pem 2>&1 | tail -c 18\n")
         self.assertEqual(run_mapper(cluster, "bob", "sh show.sh", script), "connections are secured; this process acts for bob\nPermission denied\n")
+
+
+class SqlPasswords(unittest.TestCase):
+    def test_a_revoked_user_cannot_log_in_and_loses_open_sessions(self):
+        users = self.enterContext(tempfile.NamedTemporaryFile())
+        for user in ("ann", "bob"):
+            subprocess.run([BIN / "tusk", "sqlpassword", user], input=b"secret\n", stdout=users, check=True)
+        flags = ("--secure", "--no-console", "--set", "sql.authentication=scram-sha-256", "--set", f"sql.users_file={users.name}")
+        cluster = self.enterContext(LocalCluster(*flags, nodes=1))
+        host, port = cluster.sql_address()
+
+        def connect(user, password="secret"):
+            return self.enterContext(contextlib.closing(psycopg.connect(host=host, port=port, dbname="tusk", user=user, password=password, autocommit=True)))
+
+        def works(session):
+            with contextlib.suppress(psycopg.Error):
+                return session.execute("SELECT 1").fetchone() == (1,)
+            return False
+
+        ann, bob = connect("ann"), connect("bob")
+        self.assertTrue(works(bob))
+        cluster.tusk("security", "revoke", "--user", "bob")
+        wait_until(lambda: not works(bob), "the end of the open session")
+        self.assertRaisesRegex(psycopg.OperationalError, "revoked", connect, "bob")
+        self.assertRaisesRegex(psycopg.OperationalError, "password authentication failed", connect, "bob", "wrong")
+        self.assertTrue(works(ann) and works(connect("ann")))
