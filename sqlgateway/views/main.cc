@@ -143,7 +143,7 @@ class ViewSupervisor {
     if (supervised->job && !has_news && is_leased) return OkStatus();
     if (!supervised->job) {
       if (!spill_folder_) spill_folder_.emplace();
-      if (spill_folder_->path().empty()) return IoError("no folder for temporary files can be made in /tmp");
+      TUSK_TRY(spill_folder_->status());
       supervised->job = std::make_unique<ViewJob>(ViewJob::Options{view, warehouse_,
                                                                    spill_folder_->path() + "/" + std::to_string(++jobs_started_),
                                                                    std::bind_front(&ViewSupervisor::FilesOf, this), cluster_});

@@ -53,7 +53,7 @@ Status Supervisor::RenewStatus(const Subscription& subscription, Supervised* sup
     return OkStatus();
   }
   if (!supervised->job) {
-    if (spill_folder_.path().empty()) return IoError("no folder for temporary files can be made in /tmp");
+    TUSK_TRY(spill_folder_.status());
     SubscriptionStatus first = stored.value_or(SubscriptionStatus());
     first.state = "starting";
     first.error = first.hold_token = first.hold_state = "";

@@ -49,7 +49,7 @@ int Serve() {
   if (!options.ok()) return Fail(options.status().message());
 
   const warehouse::SpillFolder folder;
-  if (folder.path().empty()) return Fail("no folder for temporary files can be made in /tmp");
+  if (!folder.status().ok()) return Fail(folder.status().message());
   auto opened = engine::Engine::Open({.memory_bytes = NumberOf("TUSK_SQL_MEMORY", 1ull << 30) * 3 / 4,
                                       .threads = static_cast<int>(NumberOf("TUSK_SQL_THREADS", 1)),
                                       .spill_folder = folder.path()});
