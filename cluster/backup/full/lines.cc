@@ -76,7 +76,10 @@ ExpiryChoice ChooseExpired(std::span<const Backup> backups, const std::set<Backu
     const bool is_verified = is_whole && backup->check == Backup::Check::kIntact;
     // This machine's clock may be ahead, and there may be no cluster to ask, so ages count back from the newest backup.
     const bool is_young = retention.age_ms && backup->id >= std::min(retention.now_ms, *newer.newest) - *retention.age_ms;
-    const bool is_kept = is_young || newer.sound < retention.keep || (is_whole && newer.complete < retention.keep);
+    // Even if it is damaged, it may have the last copy of a file that all later backups lack.
+    const bool is_irreplaceable = backup->state == Backup::State::kComplete && newer.complete == 0;
+    const bool is_kept =
+        is_young || is_irreplaceable || newer.sound < retention.keep || (is_whole && newer.complete < retention.keep);
     if (!is_kept) (is_verified && !newer.has_verified ? choice.last_verified : choice.expired).push_back(backup->id);
     newer.sound += is_sound ? 1 : 0;
     newer.complete += is_whole ? 1 : 0;

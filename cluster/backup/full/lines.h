@@ -42,7 +42,8 @@ struct ExpiryChoice {
 };
 
 // `sound` are the backups in which no damage is known. Each line keeps all from its `keep` newest sound ones on, its `keep` newest
-// complete sound ones, and the newest of those that was verified. Unfinished backups expire once their cluster has finished one.
+// complete sound ones, and the newest of those that was verified. A complete backup expires only after a later one is complete and
+// sound. Unfinished backups expire once their cluster has finished one.
 ExpiryChoice ChooseExpired(std::span<const Backup> backups, const std::set<BackupId>& sound, const Retention& retention);
 
 }  // namespace tusk::cluster::backup

@@ -32,7 +32,7 @@ SqlObject SqlObjectAt(const std::string& warehouse, const std::string& path) {
   SqlObject names;
   const std::string below = path.substr(warehouse.size());
   for (const std::string_view component : dfs::PathComponents(below)) {
-    names.push_back(component.starts_with('.') ? "" : sql::catalog::NameOfFile(component));
+    names.push_back(sql::catalog::ObjectPrefixOf(component).empty() ? sql::catalog::NameOfFile(component) : "");
     if (names.back().empty() || names.size() > 2) return {};
   }
   return names;

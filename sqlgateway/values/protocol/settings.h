@@ -18,7 +18,8 @@ inline constexpr Setting<std::string> kWarehouse{
     "sql.warehouse", "/user/tusk/warehouse", "Folder of the DFS with a folder for each schema, and in it one for each table."};
 inline constexpr Setting<std::string> kAuthentication{"sql.authentication", "trust",
                                                       "trust: the client's user name is accepted without a password, as in the "
-                                                      "DFS; scram-sha-256: with a password, see sql.users_file."};
+                                                      "DFS, or on a secured cluster with a token; gss: with a Kerberos ticket; "
+                                                      "scram-sha-256: with a password, see sql.users_file."};
 inline constexpr Setting<std::string> kUsersFile{
     "sql.users_file", "", "The users and their passwords: lines NAME:SCRAM-SHA-256$..., as tusk sqlpassword NAME writes them."};
 inline constexpr Setting<std::string> kTlsCertificate{"sql.tls_certificate", "",

@@ -136,7 +136,7 @@ class Backup(unittest.TestCase):
         def damaged():
             return json.loads(self.cluster.run("tusk", "fsck", "/", "--json").stdout)["damagedFiles"]
 
-        wait_until(lambda: damaged() == [segments["lost"]], "fsck lists the file", 8)
+        wait_until(lambda: damaged() == [segments["lost"]], "fsck lists the file")
         # Lease recovery must not close it as an empty file.
         for segment in reversed(segments.values()):
             self.cluster.run("tusk", "debug", "recoverLease", "-path", segment)

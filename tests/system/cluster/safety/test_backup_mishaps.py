@@ -6,6 +6,7 @@ import json
 import re
 import time
 from pathlib import Path
+from random import Random
 
 import pytest
 from local_cluster import LocalCluster, seeded_random
@@ -135,8 +136,8 @@ class History:
         assert any(is_whole.values()) == any(was_whole.values())
 
 
-def play(steps, name):
-    random = seeded_random(name)
+def play(steps, number):
+    random = Random(seeded_random("history").getrandbits(32) + number)
     with LocalCluster(*FLAGS, nodes=1) as cluster, LocalCluster(*FLAGS, nodes=1) as stranger:
         history = History(cluster, stranger, random)
         weights = {history.change: 8, history.create: 4, history.kill_a_backup: 2, history.expire: 2, history.restore_any: 1, history.jump_ahead: 1,
@@ -148,9 +149,9 @@ def play(steps, name):
 
 @pytest.mark.ci
 def test_a_short_history():
-    play(30, "short")
+    play(30, -1)
 
 
 @pytest.mark.parametrize("number", range(4))
 def test_a_long_history(number):
-    play(120, f"long {number}")
+    play(120, number)

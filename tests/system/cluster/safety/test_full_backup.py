@@ -89,9 +89,10 @@ class Backups(unittest.TestCase):
         self.tusk("backups", "verify", self.repository)
 
     def test_an_encrypted_backup_shows_nothing_and_needs_its_key(self):
+        random = seeded_random("keys")
         for name in "key", "other":
             (self.cluster.scratch / name).touch(0o600)
-            (self.cluster.scratch / name).write_text(seeded_random(name).randbytes(32).hex())
+            (self.cluster.scratch / name).write_text(random.randbytes(32).hex())
         self.tusk("dfs", "-put", "-", "/secret-name", stdin="secret-bytes")
         self.tusk("coord", "create", "/secret-znode", "secret-value")
         self.create("--key-file", "key")

@@ -39,6 +39,7 @@ TEST(Expiry, KeepsTheLastIntactBackupWhateverFollowsItAndWhateverTheClockSays) {
   EXPECT_EQ(Expired({Verified(1), Verified(2), Taken(3), Taken(4)}, harshest), (Ids{1, 3}));
   EXPECT_EQ(Expired({Verified(1), Verified(2), Taken(3)}, harshest, {2}), (Ids{2}));
   EXPECT_EQ(Expired({Taken(1), Taken(2)}, harshest, {1, 2}), Ids());
+  EXPECT_EQ(Expired({Taken(1), Taken(2, kPartial), Taken(3, kPartial)}, harshest, {1}), (Ids{2})) << "only 1 has the lost files";
 }
 
 TEST(Expiry, CountsEachLineByItself) {
