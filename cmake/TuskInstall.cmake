@@ -16,7 +16,7 @@ set(tusk_headers
   common/config/config.h common/config/setting.h
   common/net/endpoint.h
   common/seqfile/sequence_parser.h common/seqfile/writable.h
-  common/storage/disk.h common/storage/key_value_store.h
+  common/storage/disk.h common/storage/key_value_store.h common/storage/temporary_files.h
   dfs/client/admin.h dfs/client/atomic_file.h dfs/client/file_system.h
   dfs/protocol/acl.h dfs/protocol/settings.h dfs/protocol/trash.h dfs/protocol/types.h dfs/protocol/xattr.h
   dfs/protocol/storage_policy.h dfs/protocol/storage_type.h
