@@ -64,8 +64,13 @@ Status PublishTopLevel(dfs::FileSystem& files, const std::string& root, const st
     const Status taken = files.StatLink(path).status();
     if (taken.code() != Code::kNotFound) TUSK_TRY(taken);
     if (taken.ok()) steps.push_back({path, aside + path});
-    steps.push_back({child.path, path});
-    if (steps.size() + 2 > kMaxPathsPerRequest || &child == &children.back()) TUSK_TRY(files.RenameAll(std::exchange(steps, {})));
+    if (child.symlink.empty()) steps.push_back({child.path, path});
+    if (steps.size() + 2 > kMaxPathsPerRequest) TUSK_TRY(files.RenameAll(std::exchange(steps, {})));
+  }
+  if (!steps.empty()) TUSK_TRY(files.RenameAll(steps));
+  // RenameAll takes no symbolic links.
+  for (const dfs::FileStatus& child : children) {
+    if (!child.symlink.empty()) TUSK_TRY(files.Rename(child.path, child.path.substr(root.size()), dfs::Existing::kRefuse));
   }
   return OkStatus();
 }

@@ -54,7 +54,7 @@ def release_day(cluster, number):
 
 def attributes(cluster):
     commands = (["dfs", "-ls", "-R", "/kept"], ["dfs", "-getfacl", "-R", "/kept"], ["dfs", "-getfattr", "-R", "-d", "/kept"], ["dfs", "-count", "-q", "/kept"],
-                ["dfs", "-stat", "%Y %o", "/kept", "/kept/ann/é *"], ["dfs", "-checksum", "/kept/ann/é *"], ["dfs", "-cat", "/kept/link"],
+                ["dfs", "-stat", "%Y %o", "/kept", "/kept/ann/é *"], ["dfs", "-checksum", "/kept/ann/é *"], ["dfs", "-cat", "/kept/link", "/link"],
                 ["storagepolicies", "-getStoragePolicy", "-path", "/kept/ann"], ["tablets", "user_permission", "cells"])
     return [cluster.tusk(*words) for words in commands] + [line for line in cluster.tusk("dfsadmin", "-userQuotas").split() if line == "4321"]
 
@@ -85,7 +85,8 @@ class LostCluster(unittest.TestCase):
         cluster.tusk("dfs", "-D", "dfs.block_size=1m", "-put", "-", "/kept/ann/é file", stdin="x" * 1_100_000)
         cluster.tusk("dfs", "-put", "-", "/kept/small", stdin="small")
         for command in ("dfs -chown -R ann:staff /kept/ann", "dfs -chmod 1750 /kept/ann", "dfs -setfacl -m user:bob:r-x,default:user:bob:r-- /kept/ann",
-                        "dfs -setfattr -n user.colour -v red /kept/small", "dfs -ln -s small /kept/link", "dfsadmin -setQuota 99 /kept", "dfsadmin -setUserQuota 4321 ann",
+                        "dfs -setfattr -n user.colour -v red /kept/small", "dfs -ln -s small /kept/link", "dfs -ln -s kept/link /link",
+                        "dfsadmin -setQuota 99 /kept", "dfsadmin -setUserQuota 4321 ann",
                         "storagepolicies -setStoragePolicy -path /kept/ann -policy ONE_SSD", "tablets create cells f --split 5", "tablets grant cells ann read",
                         "coord create /numbers"):
             cluster.tusk(*command.split())

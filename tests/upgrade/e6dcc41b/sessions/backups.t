@@ -14,6 +14,15 @@ The release's repository has a full and an incremental backup. A file and a tabl
   $ quietly tusk backups restore repository --table market.grid --to old_grid; sql -c 'SELECT count(*), sum(x + y) FROM old_grid'
   100|900
 
+Added: a copy of the repository takes a further backup, which still has all files after the release's own backups have expired.
+
+  $ cp -r repository continued; quietly tusk backups create continued; quietly tusk backups expire continued --keep 1
+  $ quietly tusk backups verify continued; tusk backups list continued | awk '$2 != "expired" { print $2 }'
+  complete
+  $ quietly tusk backups restore continued --path /backed_up --to /third; tusk dfs -cat /third
+  first
+  second
+
 All masters lose their directories, and are restored from the backup of the metadata. The NameNode may stay in safe mode, which fails the restart.
 
   $ quietly tusk restore backup --verify
