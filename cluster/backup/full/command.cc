@@ -46,8 +46,10 @@ Result<int> CreateVerb(const Context& context) {
   options.finished = [&code](const FinishedBackup& backup) {
     std::printf("%s\n", backup.summary.c_str());
     if (!backup.is_partial) return static_cast<void>(std::printf("The backup %s is complete.\n", IdText(backup.id).c_str()));
-    WarnOfBackups("the backup " + IdText(backup.id) +
-                  " is partial: it has all but the lost files, which no DataNode could read; see `tusk fsck /`");
+    WarnOfBackups(
+        "the backup " + IdText(backup.id) +
+        " is partial: it has all but the lost files, which no DataNode could read (see `tusk fsck /`), or which are symlinks to "
+        "themselves since a restore; restore them from an older backup, or delete them");
     code = kExitPartial;
   };
   TUSK_TRY(CreateBackup(context, options));
@@ -64,7 +66,7 @@ Result<int> ListVerb(const Context& context) {
       continue;
     }
     std::string notes = std::string(one.is_encrypted ? ", encrypted" : "") + (one.is_verified ? ", verified" : "");
-    if (one.cluster_id != backups.back().cluster_id) notes += ", of another cluster";
+    if (one.line != backups.back().line) notes += ", of another cluster";
     std::printf("%s  %-10s  %s%s\n", IdText(one.id).c_str(), one.state.c_str(), one.summary.c_str(),
                 one.summary.empty() ? "" : notes.c_str());
   }
@@ -137,7 +139,8 @@ Result<int> ExpireVerb(const Context& context) {
   TUSK_ASSIGN(const ExpiryChoice choice, BackupsToExpire(context.repository, context.flags, Clock::System().WallMillis()));
   TUSK_ASSIGN(const uint64_t bytes, Expire(context.repository, choice.expired));
   for (const BackupId id : choice.expired) std::printf("expired: %s\n", IdText(id).c_str());
-  for (const BackupId id : choice.last_verified) std::printf("kept: %s, until a newer backup is verified\n", IdText(id).c_str());
+  for (const auto& [id, reason] : choice.spared)
+    std::printf("kept: %s, %s\n", IdText(id).c_str(), cli::ListedName(reason).c_str());
   std::printf("Deleted %s bytes.\n", std::to_string(bytes).c_str());
   return cli::kExitOk;
 }

@@ -43,6 +43,10 @@ Result<bool> BacksUpScheduler(const Context& context, const std::optional<Backup
 Result<Origin> ChooseOrigin(const Context& context, const std::vector<Backup>& backups, uint64_t cluster_id,
                             const RootMarks& marks) {
   const std::optional<uint64_t> line = ChooseLine(backups, {cluster_id, marks.is_trial ? "" : marks.restored});
+  if (!line && !context.flags.is_new_cluster && marks.is_trial) {
+    return FailedPrecondition("this cluster is a trial restore, and " + context.flags.repository +
+                              " has the backups of another one; if it is to replace that one, run `tusk backups resume` first");
+  }
   if (!line && !context.flags.is_new_cluster) {
     return FailedPrecondition(context.flags.repository +
                               " has the backups of another cluster. If that one is lost, restore it first. "

@@ -1,6 +1,8 @@
 #include "cluster/backup/full/expiry.h"
 
 #include <algorithm>
+#include <functional>
+#include <map>
 #include <set>
 
 #include "common/base/try.h"
@@ -35,6 +37,42 @@ Result<ExpiryChoice> ChooseByName(Repository& repository, const std::vector<Back
   return FailedPrecondition(
       "the backup " + flags.backup +
       " is the last one of its cluster that is known to be intact; take and verify another one, or add --force");
+}
+
+// A damaged index has no more entries.
+Status ForEachReadableEntry(Repository& repository, const Backup& backup, const std::function<void(const Entry&)>& visit) {
+  const Result<Index> index = repository.ReadIndex(backup);
+  if (index.status().code() == Code::kCorruption) return OkStatus();
+  TUSK_TRY(index.status());
+  for (uint64_t number = 0; number < index->segments; ++number) {
+    const Result<Segment> segment = repository.ReadSegment(backup.id, *index, number);
+    if (segment.status().code() == Code::kCorruption) continue;
+    TUSK_TRY(segment.status());
+    std::ranges::for_each(*segment, visit);
+  }
+  return OkStatus();
+}
+
+// For each file that the newest backup of a line names as lost, the newest sound backup that has it stays, and damaged ones after it.
+Status SpareLastCopies(Repository& repository, const std::vector<Backup>& backups, const std::set<BackupId>& sound,
+                       ExpiryChoice* choice) {
+  std::map<uint64_t, std::set<std::string>> wanted_of_line;
+  for (auto backup = backups.rbegin(); backup != backups.rend(); ++backup) {
+    if (!backup->is_restorable()) continue;
+    const bool is_newest = !wanted_of_line.contains(backup->origin.line);
+    std::set<std::string>& wanted = wanted_of_line[backup->origin.line];
+    if (is_newest ? backup->state != Backup::State::kPartial : wanted.empty()) continue;
+    std::string found;
+    TUSK_TRY(ForEachReadableEntry(repository, *backup, [&](const Entry& entry) {
+      if (is_newest && entry.is_lost) wanted.insert(entry.path);
+      if (entry.is_lost || !wanted.contains(entry.path)) return;
+      found = entry.path;
+      if (sound.contains(backup->id)) wanted.erase(entry.path);
+    }));
+    if (found.empty() || std::erase(choice->expired, backup->id) == 0) continue;
+    choice->spared[backup->id] = "for its copy of " + found + ", which the newest backup has lost";
+  }
+  return OkStatus();
 }
 
 Result<std::set<std::string>> NeededPacks(Repository& repository, const std::set<BackupId>& expired) {
@@ -92,7 +130,9 @@ Result<ExpiryChoice> BackupsToExpire(Repository& repository, const BackupsFlags&
     TUSK_ASSIGN(const std::chrono::milliseconds age, ParseDuration(flags.older_than));
     retention.age_ms = age.count();
   }
-  return ChooseExpired(backups, sound, retention);
+  ExpiryChoice choice = ChooseExpired(backups, sound, retention);
+  TUSK_TRY(SpareLastCopies(repository, backups, sound, &choice));
+  return choice;
 }
 
 Result<uint64_t> Expire(Repository& repository, const std::vector<BackupId>& ids) {

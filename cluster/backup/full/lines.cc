@@ -1,7 +1,6 @@
 #include "cluster/backup/full/lines.h"
 
 #include <algorithm>
-#include <map>
 
 #include "common/base/time_text.h"
 
@@ -35,6 +34,7 @@ struct NewerBackups {
   std::optional<BackupId> newest{};
   size_t sound = 0, complete = 0;
   bool has_verified = false;
+  std::set<std::string_view> parts{};
 };
 
 }  // namespace
@@ -80,7 +80,14 @@ ExpiryChoice ChooseExpired(std::span<const Backup> backups, const std::set<Backu
     const bool is_irreplaceable = backup->state == Backup::State::kComplete && newer.complete == 0;
     const bool is_kept =
         is_young || is_irreplaceable || newer.sound < retention.keep || (is_whole && newer.complete < retention.keep);
-    if (!is_kept) (is_verified && !newer.has_verified ? choice.last_verified : choice.expired).push_back(backup->id);
+    std::string reason = is_verified && !newer.has_verified ? "until a newer backup is verified" : "";
+    for (const char* const part : {kCoordinatorObject, kSchedulerObject}) {
+      if (!is_sound || !backup->manifest.Has(part)) continue;
+      const bool is_newest = newer.parts.insert(part).second;
+      if (is_newest) reason = std::string("until a newer backup has the part ") + part;
+    }
+    if (!is_kept && reason.empty()) choice.expired.push_back(backup->id);
+    if (!is_kept && !reason.empty()) choice.spared[backup->id] = reason;
     newer.sound += is_sound ? 1 : 0;
     newer.complete += is_whole ? 1 : 0;
     newer.has_verified = newer.has_verified || is_verified;

@@ -3,6 +3,7 @@
 // Thread: pure functions.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <set>
 #include <span>
@@ -37,12 +38,12 @@ struct Retention {
 
 struct ExpiryChoice {
   std::vector<BackupId> expired{};
-  // These stay only because each is the last one of its line that `verify` has found intact.
-  std::vector<BackupId> last_verified{};
+  // These would have expired but for a reason, which is for the user.
+  std::map<BackupId, std::string> spared{};
 };
 
 // `sound` are the backups in which no damage is known. Each line keeps all from its `keep` newest sound ones on, its `keep` newest
-// complete sound ones, and the newest of those that was verified. A complete backup expires only after a later one is complete and
+// complete sound ones, the newest of those that was verified, and the newest sound one with each part. A complete backup expires only after a later one is complete and
 // sound. Unfinished backups expire once their cluster has finished one.
 ExpiryChoice ChooseExpired(std::span<const Backup> backups, const std::set<BackupId>& sound, const Retention& retention);
 

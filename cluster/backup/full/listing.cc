@@ -22,7 +22,7 @@ Result<std::vector<ListedBackup>> ListRepository(Repository& repository, const s
     const Result<std::string> summary = backup.is_restorable() ? repository.ReadSummary(backup) : Corruption("");
     if (summary.status().code() != Code::kCorruption) TUSK_TRY(summary.status());
     listed.push_back({backup.id, StateWord(backup, summary.ok()), summary.ok() ? *summary : "", backup.origin.cluster_id,
-                      backup.check == Backup::Check::kIntact, !backup.origin.key.empty()});
+                      backup.origin.line, backup.check == Backup::Check::kIntact, !backup.origin.key.empty()});
   }
   return listed;
 }

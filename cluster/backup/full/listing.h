@@ -15,7 +15,8 @@ struct ListedBackup {
   // "complete", "partial", "unfinished" or "damaged".
   std::string state{};
   std::string summary{};
-  uint64_t cluster_id = 0;
+  // A restored cluster has the line of the one that it replaces.
+  uint64_t cluster_id = 0, line = 0;
   bool is_verified = false, is_encrypted = false;
 };
 

@@ -18,6 +18,8 @@ Entry EntryOf(dfs::LocatedFile file, const std::string& snapshot) {
   Entry entry{std::move(file.status)};
   entry.path = entry.path == snapshot ? "/" : entry.path.substr(snapshot.size());
   entry.inode = dfs::InodeOutsideSnapshot(entry.inode);
+  // A restore has left it in the place of a lost file, of which an older backup may have the last copy.
+  entry.is_lost = !entry.symlink.empty() && entry.symlink == dfs::PathName(entry.path);
   for (const dfs::LocatedBlock& located : file.blocks)
     entry.blocks.push_back({.block = located.block, .is_missing = located.locations.empty()});
   return entry;

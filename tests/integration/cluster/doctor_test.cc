@@ -35,8 +35,7 @@ class OperatorsView : public ::testing::Test {
     for (const auto& entry : text::ListOf(text::ObjectOf(&document), "findings")) {
       const auto& finding = text::ObjectOf(&entry);
       const std::string kind = text::TextOf(finding, "kind");
-      if (text::TextOf(finding, "weight") == "advice" || kind == "space" || kind == "node-full" || kind == "time-wait")
-        continue;
+      if (text::TextOf(finding, "weight") == "advice" || kind == "space" || kind == "node-full" || kind == "time-wait") continue;
       findings.push_back(kind + " " + text::TextOf(finding, "subject"));
     }
     return findings;

@@ -88,6 +88,30 @@ class Backups(unittest.TestCase):
         self.create()
         self.tusk("backups", "verify", self.repository)
 
+    def test_the_last_backup_of_a_part_stays(self):
+        self.create()
+        self.create("files")
+        self.assertIn("has the part coordinator", self.tusk("backups", "expire", self.repository, "--keep", "1"))
+        self.create()
+        self.tusk("backups", "expire", self.repository, "--keep", "1")
+        self.assertEqual(self.states(), ["complete"])
+
+    def test_the_last_copy_of_a_file_that_a_restore_has_lost_stays(self):
+        def create_partial():
+            output = self.cluster.expect("tusk", "backups", "create", self.repository, code=5)
+            return re.search(r"backup (\S+) is partial", output.stderr)[1]
+
+        self.tusk("dfs", "-ln", "-s", "gone", "/gone")
+        first = create_partial()
+        self.tusk("dfs", "-rm", "-skipTrash", "/file")
+        self.tusk("dfs", "-ln", "-s", "file", "/file")
+        for _ in range(2):
+            create_partial()
+        self.assertIn("backup-partial", self.doctor())
+        self.assertIn("for its copy of /file", self.tusk("backups", "expire", self.repository, "--keep", "1"))
+        self.assertEqual(self.states(), ["partial", "partial"])
+        self.assertTrue(self.restored("/file", first) == self.text)
+
     def test_an_encrypted_backup_shows_nothing_and_needs_its_key(self):
         random = seeded_random("keys")
         for name in "key", "other":

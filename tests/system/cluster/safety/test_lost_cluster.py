@@ -162,7 +162,7 @@ class LostCluster(unittest.TestCase):
             self.assertIn("paused", new.tusk("flow", "list"))
             self.assertEqual(new.csv_rows("TABLE copied"), ["1"])
             self.assertEqual(source.query("SELECT count(*) FROM pg_replication_slots WHERE active"), ["0"])
-            self.assertIn("another cluster", new.refused("backups", "create", repository))
+            self.assertIn("is a trial restore", new.refused("backups", "create", repository))
             resumed = new.tusk("backups", "resume")
             self.assertNotIn("paused", new.tusk("flow", "list"))
             self.assertEqual(sorted(re.findall(r"The stream (\w+) was running", resumed)), ["events", "lines"])
