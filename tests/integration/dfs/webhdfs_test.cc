@@ -425,11 +425,13 @@ TEST_F(WebHdfs, Snapshots) {
 
 TEST_F(WebHdfs, SayWhichQuotaIsExceeded) {
   std::string message = "The DiskSpace quota of /d is exceeded: quota = 10 B";
+  Reason reason = Reason::kSpaceQuota;
   fs_->SetFault([&](std::string_view operation, const std::string&) {
-    return operation == "mkdirs" ? Status(Code::kQuotaExceeded, message) : OkStatus();
+    return operation == "mkdirs" ? Status(Code::kQuotaExceeded, reason, message) : OkStatus();
   });
   ExpectException(Ask("PUT", "/d/x?op=MKDIRS"), 403, "DSQuotaExceededException", "DiskSpace quota of /d");
   message = "The NameSpace quota (directories and files) of directory /d is exceeded: quota=1 file count=2";
+  reason = Reason::kNone;
   ExpectException(Ask("PUT", "/d/x?op=MKDIRS"), 403, "NSQuotaExceededException", "file count=2");
 }
 
