@@ -32,7 +32,12 @@ void AddDeadHolders(const Core& core, const BlockRecord& block, LocatedBlock& lo
     return IsReadable(holder.duty) && (!holder.in_pipeline || (holder.replica && view->IsValid(*holder.replica)));
   };
   if (view && std::ranges::any_of(view->holders, has_replica)) return;
-  std::ranges::copy(nodes.Infos(dead), std::back_inserter(located.locations));
+  for (const DataNodeId id : dead) {
+    // A node that has not registered since this NameNode started has no address. Nothing can listen at port 0.
+    const DataNodeInfo unregistered{.id = id, .host = "0.0.0.0", .rack = "/default-rack", .name = "an unregistered DataNode"};
+    const auto index = nodes.Find(id);
+    located.locations.push_back(index ? nodes[*index].info : unregistered);
+  }
 }
 
 Status LocateFile(Core& core, const Reader& reader, const std::string& path, uint64_t begin, uint64_t length,

@@ -36,6 +36,7 @@ inline constexpr KeptSeed kKeptSeeds[] = {
     {311255},  // A report replaced the news of a repair, and the only intact replica was deleted as a damaged one.
     {311738},  // A left-over replica on a disk that had just been pulled passed for one that was never written.
     {323821},  // A start cut off the last packed record for one bad chunk, although it had the only good copy of another.
+    {519727},  // After the NameNode's restart, a reader took a block for empty whose only replica was on a node that was down.
 };
 
 }  // namespace tusk::sim
