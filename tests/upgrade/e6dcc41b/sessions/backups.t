@@ -16,8 +16,9 @@ The release's repository has a full and an incremental backup. A file and a tabl
 
 Added: a copy of the repository takes a further backup, which still has all files after the release's own backups have expired.
 
-  $ cp -r repository continued; quietly tusk backups create continued; quietly tusk backups expire continued --keep 1
-  $ quietly tusk backups verify continued; tusk backups list continued | awk '$2 != "expired" { print $2 }'
+  $ cp -r repository continued; quietly tusk backups create continued; quietly tusk backups verify continued
+  $ quietly tusk backups expire continued --keep 1; quietly tusk backups verify continued
+  $ tusk backups list continued | awk '$2 != "expired" { print $2 }'
   complete
   $ quietly tusk backups restore continued --path /backed_up --to /third; tusk dfs -cat /third
   first
