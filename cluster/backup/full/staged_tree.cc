@@ -1,6 +1,7 @@
 #include "cluster/backup/full/staged_tree.h"
 
 #include <algorithm>
+#include <cstdio>
 #include <map>
 #include <utility>
 
@@ -163,7 +164,11 @@ Status StagedTree::Fill() {
   TUSK_TRY(MakeSubdirectory(files_, directory_ + kBlocksDirectory));
   TUSK_ASSIGN(const size_t entries, CopyParts());
   // A restore must also work from a repository that can only be read.
-  if (!damaged_packs_.empty()) static_cast<void>(context_.repository.MarkDamaged(id_, damaged_packs_));
+  const Status recorded = damaged_packs_.empty() ? OkStatus() : context_.repository.MarkDamaged(id_, damaged_packs_);
+  if (!recorded.ok()) {
+    std::fprintf(stderr, "cannot record the damage in the repository, so take the next backup with --full: %s\n",
+                 recorded.message().c_str());
+  }
   TUSK_TRY(SetAttributes(entries));
   std::vector<std::string> lost;
   for (const std::string& path : lost_) lost.push_back((options_.from == "/" ? "" : options_.from) + path.substr(root().size()));
