@@ -141,6 +141,12 @@ class S3Store final : public Store {
     return writer.Finish();
   }
 
+  Status UploadWhole(const std::string& path, std::string_view text) override {
+    const auto bytes = std::as_bytes(std::span(text));
+    if (bytes.size() <= 2 * kLeastPartBytes) return bucket_.Put(path.substr(1), text, ChecksumHeaders(storage::Crc32c(bytes)));
+    return Upload(path, bytes.size(), std::nullopt, [bytes](const dfs::Sink& sink) { return sink(bytes); });
+  }
+
   Status Mkdirs(const std::string& path, dfs::NewMode) override {
     return path == "/" ? OkStatus() : bucket_.Put(PrefixOfPath(path), "", {});
   }

@@ -39,7 +39,7 @@ class Store {
   virtual std::string Uri() const = 0;
   // Whether Checksum knows ChecksumKind::kComposite. WebHDFS has only HDFS's MD5, which depends on the block size.
   virtual bool HasCompositeChecksum() const = 0;
-  // An object store has no attributes, and of the changes only Upload, Mkdirs and Delete. Not every object has a checksum.
+  // An object store has no attributes, and of the changes only uploads, Mkdirs and Delete. Not every object has a checksum.
   virtual bool IsObjectStore() const { return false; }
 
   virtual Result<FileStatus> Stat(const std::string& path) = 0;
@@ -66,6 +66,10 @@ class Store {
   // Makes or replaces an object in one step, if the producer succeeds. `crc32c` is the checksum that its bytes must have.
   virtual Status Upload(const std::string& path, uint64_t /*expected_bytes*/, std::optional<uint32_t> /*crc32c*/,
                         const Producer&) {
+    return Internal(path + " is not in an object store");
+  }
+  // Does the same for bytes that are in memory, without a copy of them.
+  virtual Status UploadWhole(const std::string& path, std::string_view /*bytes*/) {
     return Internal(path + " is not in an object store");
   }
   virtual Status Append(const std::string& path, const Producer& producer) = 0;

@@ -62,8 +62,8 @@ class RemoteObjects final : public Objects {
 
   Status Put(const std::string& name, std::string_view bytes) override {
     const std::string path = PathOf(name), temporary = TemporaryNameFor(path);
+    if (store_->IsObjectStore()) return store_->UploadWhole(path, bytes);
     const auto produce = [bytes](const dfs::Sink& sink) { return sink(std::as_bytes(std::span(bytes))); };
-    if (store_->IsObjectStore()) return store_->Upload(path, bytes.size(), std::nullopt, produce);
     TUSK_TRY(
         store_->Create(temporary, {.bytes_follow = !bytes.empty(), .durable = true, .mode = dfs::NewMode{0600, 0600}}, produce));
     return store_->Rename(temporary, path, true);
