@@ -5,7 +5,9 @@
 #include <vector>
 
 #include "common/base/try.h"
+#include "common/process/exit_status.h"
 #include "common/process/installation.h"
+#include "common/process/shell_command.h"
 #include "common/process/spawn.h"
 #include "common/text/qualified_name.h"
 #include "common/text/sql_template.h"
@@ -44,7 +46,16 @@ void TellOfClosing(const RestoredFiles& restored) {
                restored.closed_for.c_str());
 }
 
-// It returns only after an error.
+Result<process::ExitStatus> RunInGateway(const config::Config& config, const std::string& client, const Sql& statement) {
+  std::vector<std::string> words{client, "-c", statement.sql()};
+  for (const auto& setting : config.Show()) {
+    if (setting.origin != "default" && (setting.name == sql::kGatewayAddress.name || setting.name.starts_with("security.")))
+      words.insert(words.begin() + 1, {"--set", setting.name + "=" + setting.value});
+  }
+  TUSK_ASSIGN(const pid_t child, process::Spawn({.arguments = words, .kill_with_parent = true}));
+  return process::Wait(child);
+}
+
 Status RestoreThroughGateway(const Context& context, BackupId id, const Index& index, const std::vector<Entry>& parents,
                              const std::string& to, const SqlObject& original, const SqlObject& name) {
   TUSK_ASSIGN(const bool is_taken, context.files->Exists(to));
@@ -69,12 +80,13 @@ Status RestoreThroughGateway(const Context& context, BackupId id, const Index& i
   const Sql statement = name.size() == 1 ? Sql("RESTORE SCHEMA {} FROM {} ORIGINALLY {}", SqlName(name[0]), SqlString(unnamed),
                                                SqlName(original[0]))
                                          : Sql("RESTORE TABLE {} FROM {}", SqlName(name[0], name[1]), SqlString(unnamed));
-  std::vector<std::string> words{client, "-c", statement.sql()};
-  for (const auto& setting : context.config.Show()) {
-    if (setting.origin != "default" && (setting.name == sql::kGatewayAddress.name || setting.name.starts_with("security.")))
-      words.insert(words.begin() + 1, {"--set", setting.name + "=" + setting.value});
-  }
-  return process::ReplaceProcess(words, process::Lookup::kExactPath, client);
+  TUSK_ASSIGN(const process::ExitStatus ended, RunInGateway(context.config, client, statement));
+  if (ended.succeeded()) return OkStatus();
+  TUSK_ASSIGN(const bool is_left, context.files->Exists(unnamed));
+  if (!is_left) return Unavailable("the statement " + statement.sql() + " has failed; see whether " + name.back() + " exists");
+  return FailedPrecondition(name.back() +
+                            " is not restored. Its copy stays, so that the same command can go on; to give up, run " +
+                            "`tusk dfs -rm -r -skipTrash " + process::QuoteForShell(unnamed) + "`");
 }
 
 }  // namespace
@@ -100,8 +112,10 @@ Result<RestoredFiles> RestorePart(const Context& context, const Backup& backup) 
   }
   const SqlObject original = SqlObjectAt(warehouse, from), name = SqlObjectAt(warehouse, to);
   const bool is_renamed = is_directory && from != to && !name.empty() && name.size() == original.size();
-  if (is_renamed || (is_table && name.size() == 2))
-    return RestoreThroughGateway(context, backup.id, index, *parents, to, original, name);
+  if (is_renamed || (is_table && name.size() == 2)) {
+    TUSK_TRY(RestoreThroughGateway(context, backup.id, index, *parents, to, original, name));
+    return RestoredFiles();
+  }
   TUSK_ASSIGN(RestoredFiles restored, RestorePath(context, backup.id, index, *parents, to));
   // The next DROP indexes what the restored views depend on.
   if (to.starts_with(warehouse)) TUSK_TRY(context.files->Delete(warehouse + "/.dependencies", true, dfs::Trash::kSkip));

@@ -1,6 +1,7 @@
 """`tusk backups`: what an increment copies, damaged and killed backups, and restoring parts."""
 import json
 import re
+import shlex
 import unittest
 from datetime import UTC, datetime, timedelta
 
@@ -172,6 +173,21 @@ class Backups(unittest.TestCase):
         self.assertEqual(self.cluster.sql("ann", 'TABLE "a/b"'), "1|5")
         self.cluster.csv_rows('DROP TABLE "a/b"; INSERT INTO t (n) VALUES (6)')
         self.assertEqual(self.cluster.csv_rows("SELECT count(DISTINCT id) FROM t"), ["2"])
+
+    def test_a_refused_table_says_how_to_delete_its_copy(self):
+        self.cluster.csv_rows("CREATE TABLE t (n int) PARTITION BY RANGE (n); CREATE TABLE low PARTITION OF t FOR VALUES FROM (0) TO (9)")
+        self.create()
+        before = self.tusk("dfs", "-ls", "-C", "/user/tusk/warehouse/public")
+        message = self.cluster.refused("backups", "restore", self.repository, "--table", "t", "--to", "copy")
+        self.tusk(*shlex.split(re.search("to give up, run `tusk (.*?)`", message)[1]))
+        self.assertEqual(self.tusk("dfs", "-ls", "-C", "/user/tusk/warehouse/public"), before)
+
+    def test_a_restore_warns_if_it_cannot_record_damage(self):
+        backup, _ = self.create()
+        pack, = (self.repository / backup).glob("*.pack")
+        pack.write_bytes(b"")
+        (pack.with_suffix(".damaged") / "in the way").mkdir(parents=True)
+        self.assertIn("take the next backup with --full", self.cluster.refused("backups", "restore", self.repository, "--path", "/file", "--to", "/copy"))
 
     def test_a_cluster_in_use_is_not_overwritten(self):
         self.create()
