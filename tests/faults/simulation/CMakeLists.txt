@@ -46,8 +46,8 @@ if(NOT TUSK_SANITIZE AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
   # The row log's writer is in a library that links the SQL engine, which is never called here.
   if(TUSK_HAS_INGEST)
     tusk_simulated(table_simulation
-      SOURCES tables/backup_operator.cc tables/final_check.cc tables/ingest_client.cc tables/row_history.cc tables/sql_client.cc
-        tables/stored_tables.cc tables/table_simulation_main.cc ${world}
+      SOURCES tables/backup_operator.cc tables/final_check.cc tables/ingest_client.cc tables/loss_drill.cc tables/row_history.cc
+        tables/sql_client.cc tables/stored_tables.cc tables/table_simulation_main.cc ${world}
       DEPS ${daemons} tusk::cluster_full_backup tusk::ingest_write_api)
     add_test(NAME table_simulation COMMAND table_simulation --seeds 20 --kept)
     set_tests_properties(table_simulation PROPERTIES LABELS simulation TIMEOUT 600)

@@ -29,7 +29,9 @@ Status CheckNothingIsLost(const Result<backup::RestoredFiles>& restored) {
   return restored->lost.empty() ? OkStatus() : Unavailable("the restore has lost " + restored->lost.front());
 }
 
-dfs::ClientOptions OptionsLike(const dfs::FileSystem& fs) {
+}  // namespace
+
+dfs::ClientOptions ClientOptionsLike(const dfs::FileSystem& fs) {
   dfs::ClientOptions options;
   options.namenodes = fs.NameNodes();
   options.namenode = options.namenodes.front();
@@ -43,15 +45,13 @@ std::unique_ptr<backup::Objects> ObjectsAt(const backup::Place& place, std::shar
   return *std::move(objects);
 }
 
-}  // namespace
-
 // Backups leave out what has the prefix of a restore, so the repository does not contain itself.
 BackupOperator::BackupOperator(std::shared_ptr<dfs::FileSystem> fs, StoredTables& tables)
     : fs_(std::move(fs)),
       tables_(tables),
       run_(tables.run()),
       config_(config::Config::Defaults({mr::kMapReduceSettings})),
-      calls_(OptionsLike(*fs_)),
+      calls_(ClientOptionsLike(*fs_)),
       place_{"hdfs://" + rpc::AddressListText(fs_->NameNodes()), std::string(backup::kRestoringPrefix) + "repository"},
       objects_(ObjectsAt(place_, fs_)) {
   flags_.repository = place_.path;

@@ -12,6 +12,9 @@
 
 namespace tusk::sim {
 
+dfs::ClientOptions ClientOptionsLike(const dfs::FileSystem& fs);
+std::unique_ptr<cluster::backup::Objects> ObjectsAt(const cluster::backup::Place& place, std::shared_ptr<dfs::FileSystem> fs);
+
 class BackupOperator {
  public:
   using BackupId = cluster::backup::BackupId;

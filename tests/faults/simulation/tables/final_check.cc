@@ -5,6 +5,7 @@
 #include "sqlgateway/storage/tables/data_file_names.h"
 #include "tests/faults/simulation/kernel/simulated_time.h"
 #include "tests/faults/simulation/tables/backup_operator.h"
+#include "tests/faults/simulation/tables/loss_drill.h"
 #include "tests/faults/simulation/world.h"
 
 namespace tusk::sim {
@@ -65,7 +66,7 @@ void RepeatUntilDone(RowHistory& history, const std::function<Status()>& step) {
   }
 }
 
-// This deletes everything, so it comes last.
+// This deletes everything, so it comes after the checks of the tables.
 void CheckBackups(StoredTables& tables) {
   TableRun& run = tables.run();
   // The verifier owns the file system, and outlives this call.
@@ -87,9 +88,20 @@ void CheckBackups(StoredTables& tables) {
   RepeatUntilDone(run.history, [&] { return backups.CheckAsWholeCluster(whole); });
 }
 
+// The cluster is left without files, so that no lost block remains.
+void CheckBackupsOfLostFiles(StoredTables& tables, const RunPlan& plan) {
+  TableRun& run = tables.run();
+  BackupOperator backups({std::shared_ptr<void>(), &tables.fs()}, tables);
+  RepeatUntilDone(run.history, [&] { return backups.DeleteAllFiles(); });
+  if (!run.history.broken().empty()) return;
+  const Status kept = RunLossDrill(tables.fs(), plan, run.random);
+  if (!kept.ok()) run.history.Break("with lost files: " + kept.ToString());
+  RepeatUntilDone(run.history, [&] { return backups.DeleteAllFiles(); });
+}
+
 }  // namespace
 
-std::string CheckTablesAtEnd(dfs::FileSystem& fs, TableRun& run) {
+std::string CheckTablesAtEnd(dfs::FileSystem& fs, const RunPlan& plan, TableRun& run) {
   StoredTables tables(fs, run);
   // A segment whose writer has died may be unreadable until it is closed.
   static_cast<void>(CheckAllRows(tables));
@@ -100,6 +112,7 @@ std::string CheckTablesAtEnd(dfs::FileSystem& fs, TableRun& run) {
   RepeatUntilDone(run.history, [&] { return CheckVacuum(tables); });
   RepeatUntilDone(run.history, [&] { return CheckAllRows(tables); });
   CheckBackups(tables);
+  CheckBackupsOfLostFiles(tables, plan);
   return run.history.broken();
 }
 

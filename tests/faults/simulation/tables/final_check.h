@@ -5,11 +5,12 @@
 
 #include <string>
 
+#include "tests/faults/simulation/run_plan.h"
 #include "tests/faults/simulation/tables/stored_tables.h"
 
 namespace tusk::sim {
 
 // Returns the promise that was broken, or an empty text.
-std::string CheckTablesAtEnd(dfs::FileSystem& fs, TableRun& run);
+std::string CheckTablesAtEnd(dfs::FileSystem& fs, const RunPlan& plan, TableRun& run);
 
 }  // namespace tusk::sim

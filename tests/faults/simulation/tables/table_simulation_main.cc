@@ -5,6 +5,7 @@
 // The cluster and its faults are those of `simulation`. Each of three clients is an SQL gateway and an ingest server, which may be
 // paused, and whose clock may jump. No committed row may be lost or doubled, no transaction torn, and no live file or file of a user deleted.
 // In most seeds two more clients take, expire and restore backups. Each one that is kept must restore to a state of that history.
+// Last, files are lost between backups (loss_drill.h).
 //
 // Exit code 0: every promise of every seed was kept.
 #include <glog/logging.h>
@@ -79,7 +80,7 @@ Outcome RunTableSeed(uint64_t seed) {
     // Backups hold the writers up, so some seeds have none.
     options.plan.clients = kTableClients + (seed % 7 > 1 ? kBackupClients : 0);
     options.work = [&run](const auto& fs, const auto& promised) { return WorkOnTables(fs, run, promised); };
-    options.check = [&run](dfs::FileSystem& fs) { return CheckTablesAtEnd(fs, run); };
+    options.check = [&](dfs::FileSystem& fs) { return CheckTablesAtEnd(fs, options.plan, run); };
     auto* world = new World(options);  // Its threads never end.
     outcome.Say(world->Run());
   });
