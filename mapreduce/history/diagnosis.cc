@@ -80,6 +80,22 @@ void FindUnevenInput(const JobRecord& record, TaskKind kind, std::vector<Finding
                        advice});
 }
 
+// Otherwise the program or its input may be at fault.
+bool DidBetterElsewhere(const JobRecord& record, const std::string& node) {
+  bool has_succeeded = false;
+  for (const TaskRecord& task : record.tasks) {
+    const auto has_attempt = [&](Outcome outcome, bool is_there) {
+      return std::ranges::any_of(task.attempts, [&](const AttemptRecord& attempt) {
+        return attempt.outcome == outcome && (attempt.tracker == node) == is_there;
+      });
+    };
+    if (!has_attempt(Outcome::kFailed, true)) continue;
+    if (has_attempt(Outcome::kFailed, false)) return false;
+    has_succeeded = has_succeeded || has_attempt(Outcome::kSucceeded, false);
+  }
+  return has_succeeded;
+}
+
 }  // namespace
 
 void FindFailedAttempts(const JobRecord& record, std::vector<Finding>* findings) {
@@ -94,7 +110,7 @@ void FindFailedAttempts(const JobRecord& record, std::vector<Finding>* findings)
   if (messages.empty()) return;
   const auto [message, times] = MostFrequent(messages);
   const auto [node, on_node] = MostFrequent(nodes);
-  const bool one_node = on_node >= kEnoughTasks && 4 * on_node >= 3 * nodes.size() && record.job.trackers > 1;
+  const bool one_node = on_node >= kEnoughTasks && 4 * on_node >= 3 * nodes.size() && DidBetterElsewhere(record, node);
   findings->push_back({"failed-attempts",
                        Many(messages.size(), "attempt") + " failed, " + std::to_string(on_node) + " on " + node + "; " +
                            (times == messages.size() ? "" : std::to_string(times) + " times: ") + message,

@@ -54,6 +54,15 @@ TEST(Diagnosis, ANodeOnWhichNearlyAllFailuresHappenIsToBlame) {
   EXPECT_THAT(Only(record).advice, HasSubstr("the disk and the memory of node3"));
 }
 
+TEST(Diagnosis, NoNodeIsToBlameUnlessAnotherHasDoneBetter) {
+  JobRecord record = ExampleJob();
+  const AttemptRecord failed{.outcome = Outcome::kFailed, .tracker = "node3", .message = "no such word"};
+  record.tasks[0].attempts = {failed, failed, failed};
+  EXPECT_THAT(Only(record).advice, HasSubstr("tusk job logs"));
+  record.tasks[0].attempts.push_back({.outcome = Outcome::kFailed, .tracker = "node1", .message = "no such word"});
+  EXPECT_THAT(Only(record).advice, HasSubstr("tusk job logs"));
+}
+
 TEST(Diagnosis, AMapThatEmitsOtherRecordsTheSecondTimeIsNamed) {
   JobRecord record = ExampleJob();
   record.tasks[2].attempts[0].digest = 0xabc;
