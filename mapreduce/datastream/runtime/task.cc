@@ -9,6 +9,7 @@
 #include "common/base/try.h"
 #include "common/storage/temporary_files.h"
 #include "dfs/client/uri.h"
+#include "dfs/protocol/path.h"
 #include "mapreduce/datastream/checkpoint/load_state.h"
 #include "mapreduce/datastream/status/stream_arguments.h"
 
@@ -87,6 +88,7 @@ Result<std::unique_ptr<Task>> Task::Build(const Define& define, Place place, con
     const auto folder = output->spec().options.find("folder");
     if (environment.files() == nullptr || output->spec().kind != "files" || folder == output->spec().options.end()) continue;
     TUSK_ASSIGN(std::string path, dfs::PathInCluster(dfs::ClusterNamesOf(*environment.files()), folder->second));
+    TUSK_TRY(dfs::NormalizePath(path).status().WithContext("cannot write the stream's output"));
     output->SetOption("folder", std::move(path));
   }
   task->inlets_ = task->All<Inlet>();

@@ -39,6 +39,11 @@ def start(cluster, *flags):
     cluster.output(BIN / "log_alerts", "/in", "/out", *flags)
 
 
+def test_a_relative_output_is_refused_before_the_job(cluster):
+    assert "write '/out" in cluster.expect(BIN / "log_alerts", "/in", "out", code=1).stderr
+    assert "job_" not in cluster.tusk("job", "list", "--all")
+
+
 def test_files_that_come_back_are_not_read_again_and_totals_survive_a_restart(cluster):
     start(cluster, "--parallelism", "2")
     put(cluster, "/in/1", "a\nb\n")
