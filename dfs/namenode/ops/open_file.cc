@@ -14,7 +14,9 @@ Result<OpenFile> FindOpenFile(const View& view, InodeId id, const ClientId& clie
   Result<OpenFile> found(OpenFile{id, {}, {}, {}});
   OpenFile& file = *found;
   if (!FindInode(view, id, file.inode) || file.inode.is_directory) {
-    return NotFound("file " + std::to_string(id.value()) + " does not exist any more; it was deleted while it was written");
+    return NotFound(
+        "file " + std::to_string(id.value()) +
+        " does not exist any more; it was deleted while it was written, or it was an unfinished copy whose lease has expired");
   }
   file.holder = FindHolder(view, id);
   if (!file.holder || *file.holder != client || IsRecovery(client)) {

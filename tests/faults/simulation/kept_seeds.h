@@ -37,6 +37,7 @@ inline constexpr KeptSeed kKeptSeeds[] = {
     {311738},  // A left-over replica on a disk that had just been pulled passed for one that was never written.
     {323821},  // A start cut off the last packed record for one bad chunk, although it had the only good copy of another.
     {519727},  // After the NameNode's restart, a reader took a block for empty whose only replica was on a node that was down.
+    {800327},  // A copy whose lease has expired is discarded, and its writer finds it gone.
 };
 
 }  // namespace tusk::sim

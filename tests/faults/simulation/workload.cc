@@ -95,7 +95,13 @@ std::string Workload::SetReplication() {
 std::string Workload::Write() {
   const std::string path = NewPath();
   const FileState state{.seed = random_() | 1, .most = ChooseLength(random_)};
-  const Status written = random_.Below(4) == 0 ? WriteCopy(path, state) : WriteFile(path, state);
+  const bool is_copy = random_.Below(4) == 0;
+  const Nanos begin = Scheduler::Get().now();
+  const Status written = is_copy ? WriteCopy(path, state) : WriteFile(path, state);
+  // The NameNode discards the unfinished copy of a writer that it has not heard for so long.
+  const bool may_be_discarded =
+      is_copy && shared_.lease_hard_limit && Scheduler::Get().now() - begin >= *shared_.lease_hard_limit;
+  if (may_be_discarded && written.code() == Code::kNotFound) return {};
   if (!written.ok()) return Denied("write", path, written);
   model_.Release(path);
   return {};

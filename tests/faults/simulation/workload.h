@@ -6,6 +6,7 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -28,6 +29,8 @@ class Workload {
     Model model;
     SharedLog log{model};
     Snapshots snapshots{model};
+    // It is set if a run is long enough to reach it.
+    std::optional<Nanos> lease_hard_limit;
   };
   // `promised` is called whenever something was acknowledged.
   Workload(dfs::FileSystem& fs, Shared& shared, std::string folder, uint64_t seed, Nanos longest_pause,

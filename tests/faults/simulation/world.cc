@@ -65,6 +65,9 @@ World::World(const WorldOptions& options)
       watch_(options.namenodes + options.plan.datanodes, [this](const std::string& broken) { Fail(broken); }),
       jobs_(Masters(kSimulatedJobTrackerPort)) {
   the_world = this;
+  const auto& limits = options_.plan.settings_in_heartbeats;
+  if (const auto limit = limits.find("dfs.lease_hard_limit"); limit != limits.end())
+    work_.lease_hard_limit = limit->second * heartbeat();
   if (options_.faults) DrawClockOffsets(options_.seed, kVerifier);
   google::InstallFailureFunction(&Died);
   const auto add = [&](int node, const std::string& name, Machine::Program program) {
