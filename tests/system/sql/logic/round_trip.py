@@ -7,6 +7,7 @@ import sys
 from collections.abc import Sequence
 from contextlib import ExitStack
 from dataclasses import dataclass, field
+from urllib.parse import quote
 
 from psycopg import pq
 from random_values import ZONES, Draw, Values
@@ -147,10 +148,11 @@ class Comparison:
             self.same(f"SELECT id, dense_rank() OVER (ORDER BY c{i}), count(*) OVER (PARTITION BY c{i}) FROM t ORDER BY c{i}, id")
 
     def partitions(self, names: Sequence[str], rows: Sequence[Row]) -> None:
-        """Delta Lake has no partition for an empty value, and none for a time outside the years 1 to 9999."""
+        """Delta Lake has no partition for an empty value, and none for a time outside the years 1 to 9999. A directory's name has 255 bytes."""
         texts = [execute(self.oracle, f"SELECT ({literal(row[0])}::{names[0]})::text").rows[0][0] or b"" for row in rows]
         excluded = re.compile(rb"|\\x|-?infinity|.* BC|(\d{5,}|9999|0001)-.*")
-        self.searches(names, [[None] if excluded.fullmatch(text) else row for row, text in zip(rows, texts, strict=True)], True)
+        fits = [not excluded.fullmatch(text) and len("c0=" + quote(text, safe="")) <= 255 for text in texts]
+        self.searches(names, [row if is_fit else [None] for row, is_fit in zip(rows, fits, strict=True)], True)
 
     def refusal(self, names: Sequence[str], rows: Sequence[Row]) -> None:
         """A row that PostgreSQL refuses must leave the table empty."""
