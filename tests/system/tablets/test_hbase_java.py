@@ -1,5 +1,6 @@
 """HBase's own Java client. The class SameAsHbase runs a real HBase too, and needs TUSK_TEST_SLOW=1."""
 import os
+import re
 import random
 import subprocess
 import unittest
@@ -44,6 +45,13 @@ class Case(unittest.TestCase):
             self.assertTrue(answer == "done", f"{command}: {answer}")
 
 
+def exceeds_limit(call, found, expected):
+    """With a small maxResultSize, HBase sometimes gives its asynchronous client more rows than the scan's limit."""
+    limit = re.search(r'"limit":(\d+)', call)
+    rows = {result.split(" ")[0] for result in found[1:-1].split(" | ")}
+    return call.startswith("async") and limit is not None and len(rows) == int(limit[1]) and expected.startswith(found[:-1] + " | ")
+
+
 @unittest.skipUnless(os.environ.get("TUSK_TEST_SLOW"), "needs TUSK_TEST_SLOW=1")
 class SameAsHbase(unittest.TestCase):
     def test_random_calls_get_the_same_answers(self):
@@ -56,7 +64,8 @@ class SameAsHbase(unittest.TestCase):
             theirs = transcript(configuration)
         self.assertGreater(len(theirs), CALLS)
         answers = [(*line.split("\t"), expected.split("\t")[1]) for line, expected in zip(ours, theirs, strict=True)]
-        differences = sorted((f"{call}\n  Tusk:  {found}\n  HBase: {expected}" for call, found, expected in answers if found != expected), key=len)
+        differences = sorted((f"{call}\n  Tusk:  {found}\n  HBase: {expected}" for call, found, expected in answers
+                              if found != expected and not exceeds_limit(call, found, expected)), key=len)
         self.assertEqual(len(differences), 0, "\n" + "\n".join(differences[:10]))
 
 

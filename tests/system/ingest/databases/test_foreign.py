@@ -396,7 +396,8 @@ class Foreign(unittest.TestCase):
     def test_a_subscription_and_its_slot_come_and_go_together(self):
         self.source.query("CREATE TABLE followed (id int PRIMARY KEY); INSERT INTO followed VALUES (1); CREATE PUBLICATION pub FOR TABLE followed")
         create = f"CREATE SUBSCRIPTION sub CONNECTION '{self.source.connection}' PUBLICATION pub"
-        slots = "SELECT slot_name FROM pg_replication_slots"
+        # The first copy has a temporary slot of its own for a moment.
+        slots = "SELECT slot_name FROM pg_replication_slots WHERE NOT temporary"
         self.assertIn("must be superuser", self.error(create, user="ann"))
         self.assertIn("25001", self.error("BEGIN", create))
         self.assertIn("colour", self.error(f"{create} WITH (colour = red)"))
