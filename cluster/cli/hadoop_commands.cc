@@ -26,7 +26,7 @@ constexpr Missing kMissing[] = {
     {"oev", "the NameNode's audit log tells who changed what"},
     {"fetchdt", "`tusk security token USER --hadoop DIR` writes a token file"},
     {"pipes", "a job in C++ is a program of its own: docs/jobs/README.md"},
-    {"queue", "the queues are in the setting mapreduce.queues, and `mapred job -list` shows each job's"},
+    {"queue", "`tusk job queues` shows and changes the queues, and `mapred job -list` shows each job's"},
     {"historyserver", "the JobTracker keeps the history, and `mapred job -history JOB` shows it"},
     {"credential", "there is no store of credentials"},
     {"key", "there is no store of keys"},

@@ -28,6 +28,14 @@ void DiagnoseTrackers(const boost::json::object& status, const ClusterFacts& fac
                            Count(static_cast<uint64_t>(text::WholeOf(tracker, "failures")), "task") + " failed there",
                            "tusk job list --all    (then tusk job diagnose JOB)"});
     }
+    if (const std::string disks = text::TextOf(tracker, "disk_problem"); !disks.empty() && alive(entry)) {
+      findings->push_back(
+          {Severity::kWarning, "tracker-disk", name + "/tasktracker", "cannot use a disk", disks, "tusk job trackers"});
+    }
+    if (const std::string drain = text::TextOf(tracker, "drain"); !drain.empty() && alive(entry)) {
+      findings->push_back({Severity::kAdvice, "tracker-drained", name + "/tasktracker", "is " + drain + ", and gets no tasks",
+                           "an operator has taken it out of service", "tusk job undrain " + name});
+    }
     const auto daemon =
         std::ranges::find(facts.daemons, name + "/tasktracker", [](const DaemonFacts& one) { return one.member.name; });
     if (text::TextOf(tracker, "state") == "dead" && daemon != facts.daemons.end() && daemon->answers()) {

@@ -9,6 +9,6 @@ tusk_library(mapreduce_access SOURCES job_access.cc DEPS tusk::common_base tusk:
 tusk_library(mapreduce_setting_flags SOURCES setting_flags.cc DEPS tusk::common_config tusk::common_rpc tusk::common_runtime tusk::dfs_protocol)
 # `tusk job`.
 tusk_library(mapreduce_commands
-  SOURCES commands.cc history_text.cc job_text.cc logs.cc mapred_words.cc past_jobs.cc run_binary.cc
+  SOURCES commands.cc history_text.cc job_text.cc logs.cc mapred_words.cc past_jobs.cc run_binary.cc scheduler_commands.cc
   DEPS tusk::common_cli tusk::common_json tusk::common_net tusk::mapreduce_client tusk::mapreduce_history_files tusk::mapreduce_setting_flags
        tusk::common_process)

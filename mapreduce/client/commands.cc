@@ -15,6 +15,7 @@
 #include "mapreduce/client/mapred_words.h"
 #include "mapreduce/client/past_jobs.h"
 #include "mapreduce/client/run_binary.h"
+#include "mapreduce/client/scheduler_commands.h"
 #include "mapreduce/history/record_json.h"
 
 namespace tusk::mr {
@@ -38,6 +39,7 @@ struct Flags {
   std::string id, other, binary, group, counter, state, priority;
   std::vector<std::string> ids, arguments;
   LogSelection logs;
+  SchedulerFlags scheduler;
   size_t limit = 100;
   bool all = false, json = false, wait = false;
 };
@@ -45,6 +47,7 @@ struct Flags {
 struct Clients {
   JobClient& jobs;
   PastJobs& past;
+  const config::Config& config;
 };
 
 int PrintAll(const std::string& text) {
@@ -151,6 +154,16 @@ int Trackers(const Clients& clients, const Flags& flags) {
   return PrintAll(flags.json ? TrackersJson(*trackers) + "\n" : TrackersText(*trackers));
 }
 
+int Queues(const Clients& clients, const Flags& flags) { return RunQueues(clients.config, flags.scheduler, flags.json); }
+
+int Drain(const Clients& clients, const Flags& flags) {
+  return RunDrain(clients.config, clients.jobs, flags.scheduler, flags.json);
+}
+
+int Undrain(const Clients& clients, const Flags& flags) {
+  return RunUndrain(clients.config, clients.jobs, flags.scheduler, flags.json);
+}
+
 int Logs(const Clients& clients, const Flags& flags) {
   LogSelection what = flags.logs;
   what.id = flags.id;
@@ -195,6 +208,7 @@ class Parser {
     app_.add_subcommand("streaming", "Run programs that read and write lines as mapper and reducer: streaming -help");
     AddRunning();
     AddPast();
+    AddScheduler();
   }
 
   CLI::App& app() { return app_; }
@@ -231,7 +245,7 @@ class Parser {
                          "Examples:\n  tusk job kill job_1764000000_0001 job_1764000000_0002\n"
                          "  tusk job kill attempt_1764000000_0001_m_000017_0");
     kill->add_option("ids", flags_.ids, "Jobs or attempts")->required();
-    CLI::App* priority = AddForJob("priority", "Give a running job more or fewer of its queue's slots", SetPriority,
+    CLI::App* priority = AddForJob("priority", "Give a running job more or fewer of its user's slots", SetPriority,
                                    "Example: tusk job priority job_1764000000_0001 HIGH");
     priority->add_option("priority", flags_.priority, "VERY_HIGH, HIGH, NORMAL, LOW or VERY_LOW")
         ->required()
@@ -242,8 +256,8 @@ class Parser {
     counters->add_option("--group", flags_.group, "The group that it is in, of a streaming job")->needs("--name");
     CLI::App* trackers = Add("trackers", "The TaskTrackers, and whether they get tasks", Trackers,
                              "Examples:\n  tusk job trackers\n  tusk job trackers --state aside");
-    trackers->add_option("--state", flags_.state, "Only those alive, set aside for failures, or dead")
-        ->check(CLI::IsMember({"alive", "aside", "dead"}));
+    trackers->add_option("--state", flags_.state, "Only those in this state")
+        ->check(CLI::IsMember({"alive", "aside", "draining", "drained", "dead"}));
     CLI::App* logs = Add("logs", "What attempts printed", Logs,
                          "Examples:\n  tusk job logs job_1764000000_0001\n  tusk job logs job_1764000000_0001 -f\n"
                          "  tusk job logs attempt_1764000000_0001_m_000000_0 --stream stderr");
@@ -251,6 +265,25 @@ class Parser {
     logs->add_option("--stream", flags_.logs.stream, "Only stdout or only stderr")->check(CLI::IsMember({"stdout", "stderr"}));
     logs->add_flag("--all,-a", flags_.all, "All attempts of the job");
     logs->add_flag("--follow,-f", flags_.logs.follow, "All attempts, as they print, until the end")->excludes("--json");
+  }
+
+  void AddScheduler() {
+    SchedulerFlags& flags = flags_.scheduler;
+    CLI::App* queues = Add("queues", "The queues, and what each user holds in them; or change the queues", Queues,
+                           "Examples:\n  tusk job queues\n  tusk job queues --define 'prod:weight=3,min=4; adhoc:max=20'");
+    queues->add_option_function<std::string>(
+        "--define", [&flags](const std::string& text) { flags.queues = text; },
+        "Replace all queues, written as in mapreduce.queues");
+    queues->add_flag("--reset", flags.reset, "Go back to the setting mapreduce.queues")->excludes("--define");
+    CLI::App* drain = Add("drain", "Give TaskTrackers no more tasks, and wait until they can be stopped", Drain,
+                          "Example: tusk job drain node3 --timeout 30m");
+    drain->add_option("trackers", flags.trackers, "Their names")->required();
+    drain->add_option_function<std::string>(
+        "--timeout", [&flags](const std::string& text) { flags.timeout = text; },
+        "Kill the tasks that still run after this time; default: jobtracker.drain_timeout");
+    drain->add_flag("--no-wait", flags.no_wait, "Return at once");
+    CLI::App* undrain = Add("undrain", "Give drained TaskTrackers tasks again", Undrain, "Example: tusk job undrain node3");
+    undrain->add_option("trackers", flags.trackers, "Their names")->required();
   }
 
   void AddPast() {
@@ -294,7 +327,7 @@ int RunJob(std::vector<std::string> args, const config::Config& config) {
   auto client = JobClient::Connect(config, nullptr);
   if (!client.ok()) return cli::Fail(kProgram, client.status());
   PastJobs past(config, **client);
-  return parser.chosen()({**client, past}, flags);
+  return parser.chosen()({**client, past, config}, flags);
 }
 
 }  // namespace tusk::mr

@@ -82,6 +82,20 @@ JobStatus StatusOf(wire::JobStatus::Reader from) {
   to.submitted_ms = from.getSubmittedMs();
   to.finished_ms = from.getFinishedMs();
   to.input_bytes = from.getInputBytes();
+  to.waiting = Str(from.getWaiting());
+  return to;
+}
+
+TrackerStatus StatusOf(wire::ClusterStatusReply::Tracker::Reader from) {
+  TrackerStatus to{Str(from.getName()), Str(from.getHost()),   from.getAlive(),   from.getSetAside(),
+                   from.getMapSlots(),  from.getReduceSlots(), from.getRunning(), from.getFailures()};
+  to.disk_problem = Str(from.getDiskProblem());
+  to.has_no_disk = from.getHasNoDisk();
+  if (!from.hasDrain()) return to;
+  const auto drain = from.getDrain();
+  to.drain = TrackerDrain{drain.getIsDrained(), drain.getDeadlineMs()};
+  for (const auto id : drain.getStreams()) to.drain->streams.push_back(Str(id));
+  for (const auto id : drain.getJobs()) to.drain->jobs.push_back(Str(id));
   return to;
 }
 
@@ -327,10 +341,7 @@ class RemoteJobClient final : public JobClient {
         kClusterStatus, [](auto) {}, Within(kDeadline));
     if (!reply.ok()) return reply.status();
     std::vector<TrackerStatus> trackers;
-    for (auto from : (*reply)->getTrackers()) {
-      trackers.push_back({Str(from.getName()), Str(from.getHost()), from.getAlive(), from.getSetAside(), from.getMapSlots(),
-                          from.getReduceSlots(), from.getRunning(), from.getFailures()});
-    }
+    for (auto from : (*reply)->getTrackers()) trackers.push_back(StatusOf(from));
     return trackers;
   }
 

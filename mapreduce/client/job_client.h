@@ -81,6 +81,7 @@ struct JobStatus {
   uint64_t input_bytes = 0;
   std::map<std::string, int64_t> counters;  // filled by GetStatus and Watch
   std::optional<SlowAttempt> slowest;       // filled by Watch now and then, if one lags
+  std::string waiting{};                    // filled by GetStatus and Watch: why it waits for slots, if it does
   bool finished() const { return state != JobState::kRunning && state != JobState::kCommitting; }
 };
 
@@ -90,11 +91,23 @@ struct AttemptInfo {
   int64_t started_ms = 0, finished_ms = 0;
 };
 
+// A TaskTracker that is being taken out of service.
+struct TrackerDrain {
+  bool is_drained = false;
+  int64_t deadline_ms = 0;
+  // The streams that have a task there, and the jobs that need map output which is there.
+  std::vector<std::string> streams{}, jobs{};
+};
+
 struct TrackerStatus {
   std::string name, host;
   bool alive = true;
-  bool set_aside = false;  // alive, and given nothing: too many tasks of several jobs failed there
+  bool set_aside = false;  // alive, and given nothing: too many tasks of several jobs failed there, or see below
   uint32_t map_slots = 0, reduce_slots = 0, running = 0, failures = 0;
+  std::optional<TrackerDrain> drain{};
+  // It names the disks that have failed or are full.
+  std::string disk_problem{};
+  bool has_no_disk = false;
 };
 
 class JobClient {

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <utility>
 
 #include "common/base/json_writer.h"
 #include "common/base/units.h"
@@ -16,6 +17,7 @@ namespace {
 constexpr double kReduceShare = 0.5;  // of the work, of a job with reducers
 constexpr std::chrono::seconds kPaceWindow{20};
 constexpr std::chrono::milliseconds kMinSeen{500};
+constexpr std::chrono::seconds kExplainedWait{3};
 constexpr double kMinShare = 0.01;  // less says nothing about the rest
 
 double Overall(const JobStatus& status) {
@@ -80,7 +82,15 @@ ProgressLine::~ProgressLine() {
   if (drawn_) std::fputc('\n', stderr);
 }
 
+void ProgressLine::ExplainWait(const JobStatus& status) {
+  const auto now = std::chrono::steady_clock::now();
+  waiting_since_ = status.waiting.empty() ? std::nullopt : std::optional(waiting_since_.value_or(now));
+  if (!waiting_since_ || now - *waiting_since_ < kExplainedWait || std::exchange(has_explained_wait_, true)) return;
+  std::fprintf(stderr, "%s %s waits: %s\n", drawn_ ? "\n" : "", status.id.c_str(), status.waiting.c_str());
+}
+
 void ProgressLine::Show(const JobStatus& status) {
+  ExplainWait(status);
   meter_.Add(std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::steady_clock::now().time_since_epoch()), status);
   std::string text = ProgressText(status, meter_.pace());
   if (columns_ > 0) {

@@ -43,10 +43,15 @@ class ProgressLine {
   void Show(const JobStatus& status);
 
  private:
+  void ExplainWait(const JobStatus& status);
+
   const size_t columns_;  // 0: no terminal
   PaceMeter meter_;
   int last_tenth_ = -1;
   bool drawn_ = false;
+  // Since when the job has been waiting for slots, and whether the reason was shown.
+  std::optional<std::chrono::steady_clock::time_point> waiting_since_;
+  bool has_explained_wait_ = false;
 };
 
 // "job_1_0001 (wordcount) succeeded in 4.2 s: 20 maps, 1 reduces" and the counters, one a line, by name.

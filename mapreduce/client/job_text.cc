@@ -1,5 +1,6 @@
 #include "mapreduce/client/job_text.h"
 
+#include <algorithm>
 #include <array>
 #include <cstdio>
 
@@ -20,11 +21,31 @@ void AddJob(const JobStatus& job, JsonWriter& json) {
   json.Add("failed_attempts", job.failed_attempts, "killed_attempts", job.killed_attempts);
   json.Add("running_attempts", job.running_attempts, "output", job.output, "submitted_ms", job.submitted_ms);
   json.Add("finished_ms", job.finished_ms, "failure", job.failure);
+  json.AddUnlessEmpty("waiting", job.waiting);
 }
 
 }  // namespace
 
-const char* TrackerState(const TrackerStatus& tracker) { return !tracker.alive ? "dead" : tracker.set_aside ? "aside" : "alive"; }
+const char* TrackerState(const TrackerStatus& tracker) {
+  if (!tracker.alive) return "dead";
+  if (tracker.drain) return tracker.drain->is_drained ? "drained" : "draining";
+  return tracker.set_aside ? "aside" : "alive";
+}
+
+std::string DrainWaitText(const TrackerStatus& tracker) {
+  static constexpr size_t kNamedJobs = 3;
+  std::string text;
+  const auto add = [&text](const std::string& what, const std::vector<std::string>& ids) {
+    if (!ids.empty()) text += (text.empty() ? "" : ", and for ") + what;
+    for (size_t i = 0; i < std::min(ids.size(), kNamedJobs); ++i) text += (i == 0 ? " " : ", ") + ids[i];
+    if (ids.size() > kNamedJobs) text += " and " + std::to_string(ids.size() - kNamedJobs) + " more";
+  };
+  if (tracker.running > 0) text = std::to_string(tracker.running) + (tracker.running == 1 ? " running task" : " running tasks");
+  add("a free slot elsewhere for the stream", tracker.drain->streams);
+  add("the use of its map output by", tracker.drain->jobs);
+  return tracker.name + " waits until " + TimeText(tracker.drain->deadline_ms) + " for " +
+         (text.empty() ? "its TaskTracker to report" : text);
+}
 
 std::string TimeText(int64_t wall_ms) { return wall_ms == 0 ? "-" : tusk::TimeText(wall_ms); }
 
@@ -56,6 +77,7 @@ std::string JobText(const JobStatus& job, const std::vector<AttemptInfo>& attemp
   text += "  attempts: " + std::to_string(job.running_attempts) + " running, " + std::to_string(job.failed_attempts) +
           " failed, " + std::to_string(job.killed_attempts) + " killed\n";
   if (!job.failure.empty()) text += "  why: " + job.failure + "\n";
+  if (!job.waiting.empty()) text += "  waits: " + job.waiting + "\n";
   for (const AttemptInfo& attempt : attempts) {
     if (!all && attempt.state != "FAILED" && attempt.state != "RUNNING") continue;
     text += "  " + attempt.id + " " + attempt.state + " on " + attempt.tracker;
@@ -98,6 +120,11 @@ std::string TrackersText(const std::vector<TrackerStatus>& trackers) {
                   std::to_string(tracker.running).c_str(), std::to_string(tracker.failures).c_str());
     text += line.data() + tracker.host + "\n";
   }
+  for (const TrackerStatus& tracker : trackers) {
+    if (!tracker.alive) continue;
+    if (tracker.drain && !tracker.drain->is_drained) text += DrainWaitText(tracker) + "\n";
+    if (!tracker.disk_problem.empty()) text += tracker.name + ": " + tracker.disk_problem + "\n";
+  }
   return text;
 }
 
@@ -106,8 +133,17 @@ std::string TrackersJson(const std::vector<TrackerStatus>& trackers) {
   JsonWriter json(&text);
   json.Array([&] {
     for (const TrackerStatus& tracker : trackers) {
-      json.Object("name", tracker.name, "host", tracker.host, "state", TrackerState(tracker), "map_slots", tracker.map_slots,
-                  "reduce_slots", tracker.reduce_slots, "running", tracker.running, "failed", tracker.failures);
+      json.Object([&] {
+        json.Add("name", tracker.name, "host", tracker.host, "state", TrackerState(tracker), "map_slots", tracker.map_slots);
+        json.Add("reduce_slots", tracker.reduce_slots, "running", tracker.running, "failed", tracker.failures);
+        json.AddUnlessEmpty("disk_problem", tracker.disk_problem);
+        if (!tracker.drain) return;
+        json.Object("drain", [&] {
+          json.Add("drained", tracker.drain->is_drained, "deadline_ms", tracker.drain->deadline_ms);
+          json.Array("streams", tracker.drain->streams);
+          json.Array("jobs", tracker.drain->jobs);
+        });
+      });
     }
   });
   return text;

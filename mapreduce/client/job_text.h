@@ -17,7 +17,9 @@ std::string JobListText(const std::vector<JobStatus>& jobs);
 std::string JobText(const JobStatus& job, const std::vector<AttemptInfo>& attempts, bool all);
 
 // "alive", "aside" or "dead".
-const char* TrackerState(const TrackerStatus& tracker);
+const char* TrackerState(const TrackerStatus& tracker);  // "alive", "aside", "draining", "drained" or "dead"
+// Says what a draining TaskTracker waits for.
+std::string DrainWaitText(const TrackerStatus& tracker);
 std::string TrackersText(const std::vector<TrackerStatus>& trackers);
 std::string TrackersJson(const std::vector<TrackerStatus>& trackers);
 

@@ -313,6 +313,11 @@ JobRecord SoFar(JobRecord record) {
 
 std::vector<Finding> Diagnose(const JobRecord& given) {
   std::vector<Finding> findings;
+  if (!given.job.waiting.empty()) {
+    findings.push_back({"waiting", given.job.waiting,
+                        "`tusk job queues` shows who has the slots, and `tusk job trackers` which nodes take tasks; a higher "
+                        "priority helps against the user's own jobs, and a queue with a minimum against those of others"});
+  }
   // The tasks of a stream are meant to run for long, and have no splits, spills or reducers.
   if (IsRecordOfStream(given)) return FindFailedAttempts(given, &findings), findings;
   const JobRecord so_far = given.job.outcome == Outcome::kRunning ? SoFar(given) : JobRecord();

@@ -14,7 +14,7 @@ namespace tusk::mr::history {
 
 struct Finding {
   std::string kind;     // for programs: "failed-attempts", "other-records", "skew", "spills", "slow-node", "small-files",
-                        // "locality", "tasks"
+                        // "locality", "tasks", "waiting"
   std::string problem;  // one sentence, with the figure that shows it
   std::string advice;   // what to do
   bool operator==(const Finding&) const = default;

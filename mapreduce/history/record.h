@@ -66,7 +66,8 @@ struct JobSummary {
   // Of the TaskTrackers alive at the end.
   uint32_t trackers = 0, map_slots = 0, reduce_slots = 0;
   std::vector<std::pair<std::string, std::string>> arguments;
-  Counters counters;  // of all attempts that count
+  Counters counters;         // of all attempts that count
+  std::string waiting = {};  // of a job that runs: why it waits for slots, if it does
   bool operator==(const JobSummary&) const = default;
 
   int64_t millis() const { return finished_ms > submitted_ms ? finished_ms - submitted_ms : 0; }

@@ -60,7 +60,7 @@ void AddSummary(const JobSummary& job, JsonWriter& json) {
   json.AddUnlessEmpty("finished_ms", job.finished_ms, "maps", job.maps, "maps_done", job.maps_done, "reduces", job.reduces);
   json.AddUnlessEmpty("reduces_done", job.reduces_done, "failed_attempts", job.failed_attempts);
   json.AddUnlessEmpty("killed_attempts", job.killed_attempts, "trackers", job.trackers, "map_slots", job.map_slots);
-  json.AddUnlessEmpty("reduce_slots", job.reduce_slots);
+  json.AddUnlessEmpty("reduce_slots", job.reduce_slots, "waiting", Cut(job.waiting));
   if (!job.arguments.empty()) {
     json.Array("arguments", job.arguments, [&](const auto& argument) {
       json.Array([&] {
@@ -215,6 +215,7 @@ Result<JobSummary> ParseJobLine(std::string_view line) {
   job.priority = reader.Text("priority");
   job.outcome = reader.Choice<Outcome>("outcome", kOutcomes);
   job.failure = reader.Text("failure");
+  job.waiting = reader.Text("waiting");
   job.output = reader.Text("output");
   job.submitted_ms = reader.Count<int64_t>("submitted_ms");
   job.finished_ms = reader.Count<int64_t>("finished_ms");

@@ -1,7 +1,8 @@
 tusk_schema(mapreduce_jobtracker_schema state/journal.capnp)
 # The decisions, apart from the daemon around them: no socket, disk or clock.
 tusk_library(mapreduce_jobtracker_engine
-  SOURCES engine.cc engine_invariants.cc engine_preemption.cc engine_slots.cc engine_trackers.cc fair_share.cc laggard.cc pending_tasks.cc running_attempts.cc scheduler.cc
+  SOURCES engine.cc engine_drain.cc engine_invariants.cc engine_preemption.cc engine_round.cc engine_slots.cc engine_trackers.cc engine_waits.cc
+          fair_share.cc job_run.cc laggard.cc pending_tasks.cc preemption_plan.cc running_attempts.cc scheduler.cc share_tree.cc
           slot_table.cc speculation.cc tracker_load.cc tracker_table.cc
           state/counter_codec.cc state/entry.cc state/hot_partitions.cc state/job_spec.cc state/job_table.cc
   DEPS tusk::coordination_log tusk::mapreduce_protocol tusk::mapreduce_jobtracker_schema)
@@ -11,7 +12,7 @@ tusk_library(mapreduce_jobtracker_web
   DEPS tusk::common_http tusk::mapreduce_history tusk::mapreduce_stream_status)
 tusk_pages(mapreduce_jobtracker_web JobTrackerPageFiles web/jobs.css)
 tusk_library(mapreduce_jobtracker
-  SOURCES check_output.cc history_keeper.cc job_finisher.cc job_master.cc job_record.cc job_snapshots.cc job_tracker.cc
+  SOURCES admin_service.cc check_output.cc history_keeper.cc job_finisher.cc job_master.cc job_record.cc job_snapshots.cc job_tracker.cc
           journal_backup.cc leadership.cc master_pages.cc pages.cc record_reader.cc routes.cc service.cc
           service_replies.cc shell.cc staging.cc stream_driver.cc tracker_links.cc tracker_service.cc
   DEPS tusk::common_config tusk::common_http tusk::common_metadata tusk::common_observe tusk::common_rpc tusk::common_security tusk::common_runtime tusk::common_storage

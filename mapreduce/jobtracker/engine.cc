@@ -20,6 +20,12 @@ constexpr size_t kMaxQueuedTasks = 100'000;
 Engine::Engine(Options options, JobTable& table)
     : options_(std::move(options)), table_(table), trackers_(TrackerTable::Options{options_.heartbeat, options_.dead_after}) {}
 
+JobRun& Engine::RunOf(const Job& job) {
+  JobRun& run = runs_.FindOrAdd(job.id);
+  run.job = &job;
+  return run;
+}
+
 void Engine::Begin(TimePoint now) {
   for (const auto& [index, job] : table_.by_age()) {
     Inherit(*job);
@@ -31,12 +37,13 @@ void Engine::Begin(TimePoint now) {
     }
   }
   for (const std::string& name : table_.trackers()) awaited_[name] = now + options_.dead_after;
+  LoadQueues();
   next_round_ = {};
 }
 
 // Derives what the leader before knew of the job besides the table.
 void Engine::Inherit(const Job& job) {
-  JobRun& run = runs_[job.id];
+  JobRun& run = RunOf(job);
   const bool is_finished = IsFinished(job.phase);
   if (is_finished && job.failed_attempts == 0) return;
   for (const TaskKind kind : {TaskKind::kMap, TaskKind::kReduce}) {
@@ -63,7 +70,7 @@ void Engine::Inherit(const Job& job) {
 }
 
 void Engine::QueueSlice(const Job& job) {
-  JobRun& run = runs_[job.id];
+  JobRun& run = RunOf(job);
   for (const TaskKind kind : {TaskKind::kMap, TaskKind::kReduce}) {
     const std::vector<TaskState>& tasks = job.tasks(kind);
     uint32_t& next = run.queued[static_cast<size_t>(kind)];
@@ -72,6 +79,7 @@ void Engine::QueueSlice(const Job& job) {
       Wait(job, {job.id, kind, next});
       ++added;
     }
+    if (next < tasks.size() && run.pending.size(kind) < kMaxQueuedTasks) MarkClaimsStale(run);
   }
 }
 
@@ -81,23 +89,31 @@ void Engine::Applied(LogIndex index, Term term, Entry entry) {
   const Job* before = id.empty() ? nullptr : table_.Find(id);
   const bool was_finished = before != nullptr && IsFinished(before->phase);
   const bool was_committing = before != nullptr && before->phase == JobPhase::kCommitting;
-  const bool lacked_input = before != nullptr && LacksReduceInput(*before);
+  const bool lacked_input = before != nullptr && RunOf(*before).LacksReduceInput();
   std::optional<Entry> to_react;
   if (std::holds_alternative<Submitted>(entry.fact)) {
     table_.Apply(index, term, std::move(entry));
   } else {
     table_.Apply(index, term, to_react.emplace(std::move(entry)));
   }
-  if (id.empty()) return;
+  if (id.empty()) {
+    if (const auto* drain = std::get_if<DrainChanged>(&to_react->fact)) NoteDrainChanged(drain->tracker);
+    if (std::holds_alternative<QueuesChanged>(to_react->fact)) LoadQueues();
+    return;
+  }
   const Job* job = table_.Find(id);
   if (job == nullptr) {
-    runs_.erase(id);
+    std::erase(stale_claims_, runs_.Find(id));
+    runs_.Erase(id);
     changed_.insert(id);
     return;
   }
   Touch(id);
+  JobRun& run = RunOf(*job);
+  MarkClaimsStale(run);
+  if (job->phase != JobPhase::kRunning) LeaveShares(run);
   // The job's reducers have become preemptible, or have ceased to be.
-  if (lacked_input != LacksReduceInput(*job)) stale_slots_.insert(runs_[id].trackers.begin(), runs_[id].trackers.end());
+  if (lacked_input != run.LacksReduceInput()) stale_slots_.insert(run.trackers.begin(), run.trackers.end());
   if (to_react) React(*job, *to_react);
   if (!was_finished && IsFinished(job->phase)) {
     Retire(*job);
@@ -109,7 +125,7 @@ void Engine::Applied(LogIndex index, Term term, Entry entry) {
 // Runs also when the fact no longer fitted: an attempt whose report came too late has ended all the same.
 void Engine::React(const Job& job, const Entry& entry) {
   const Fact& fact = entry.fact;
-  JobRun& run = runs_[job.id];
+  JobRun& run = RunOf(job);
   if (const auto* succeeded = std::get_if<TaskSucceeded>(&fact)) {
     NoteSuccess(job, *succeeded, entry.time_ms);
   } else if (const auto* granted = std::get_if<CommitGranted>(&fact)) {
@@ -134,7 +150,7 @@ void Engine::NoteSuccess(const Job& job, const TaskSucceeded& fact, int64_t time
   RemoveRunning(fact.attempt);
   const TaskState* state = job.Find(task);
   if (state == nullptr || !state->done) return Wait(job, task);
-  JobRun& run = runs_[job.id];
+  JobRun& run = RunOf(job);
   run.pending.Remove(task.kind, task.index);
   if (const auto next = run.next_attempt.find(TaskKey(task));
       next != run.next_attempt.end() && next->second <= state->next_attempt) {
@@ -157,7 +173,7 @@ void Engine::NoteSuccess(const Job& job, const TaskSucceeded& fact, int64_t time
 // The table has withdrawn the readers that were done. Those that run are killed, and would be refused if they succeeded first.
 void Engine::RepeatReadersAfterChange(const Job& job, const TaskId& map) {
   const size_t stage = job.spec.splits[map.index].stage;
-  uint32_t& handled = runs_[job.id].handled_changes[stage];
+  uint32_t& handled = RunOf(job).handled_changes[stage];
   if (std::exchange(handled, job.stage_changes[stage].events) == job.stage_changes[stage].events) return;
   for (const TaskId& reader : job.ReadersOf(stage)) Wait(job, reader);
   if (stage + 1 < job.stage_maps.size() && !job.IsStageDone(stage + 1)) {
@@ -173,6 +189,7 @@ void Engine::RepeatReadersAfterChange(const Job& job, const TaskId& map) {
 
 void Engine::AddRunning(const AttemptId& id, RunningAttempt attempt) {
   stale_slots_.insert(attempt.tracker);
+  MarkClaimsStale(runs_.At(id.task.job));
   running_.Add(id, std::move(attempt));
 }
 
@@ -187,7 +204,7 @@ void Engine::Wait(const Job& job, const TaskId& id) {
   if (!job.HasInput(id)) return;
   static const std::vector<std::string> kAnywhere;
   const auto& hosts = id.kind == TaskKind::kMap ? job.spec.splits[id.index].hosts : kAnywhere;
-  runs_[job.id].pending.Add(id.kind, id.index, hosts, job.spec.endless() ? std::vector<std::string>() : task->failed_on);
+  RunOf(job).pending.Add(id.kind, id.index, hosts, job.spec.endless() ? std::vector<std::string>() : task->failed_on);
 }
 
 void Engine::BeginStageAfter(const Job& job, const TaskId& map) {
@@ -208,7 +225,7 @@ void Engine::HoldStageAfter(const Job& job, const TaskId& map) {
 void Engine::HoldStage(const Job& job, size_t stage, const std::string& reason) {
   const MapRange maps = MapsOfStage(job.spec.splits, stage);
   for (uint32_t i = maps.begin; i < maps.end; ++i) {
-    runs_[job.id].pending.Remove(TaskKind::kMap, i);
+    RunOf(job).pending.Remove(TaskKind::kMap, i);
     for (const AttemptId& reader : running_.OfTask({job.id, TaskKind::kMap, i})) {
       commands_.push_back({Command::Kind::kKill, running_.Find(reader)->tracker, reader, reason});
     }
@@ -217,7 +234,7 @@ void Engine::HoldStage(const Job& job, size_t stage, const std::string& reason) 
 
 // A job that has ended: nothing of it runs on, and nothing stays that nobody will read.
 void Engine::Retire(const Job& job) {
-  JobRun& run = runs_[job.id];
+  JobRun& run = RunOf(job);
   run.pending.Clear();
   run.fetch_reports.clear();
   run.holdings.clear();
@@ -234,11 +251,10 @@ void Engine::Retire(const Job& job) {
 }
 
 void Engine::Touch(std::string_view job) {
-  const auto found = runs_.find(job);
-  if (found != runs_.end()) {
-    ++found->second.version;
-  } else if (table_.Find(job) != nullptr) {
-    runs_[std::string(job)];
+  if (JobRun* run = runs_.Find(job)) {
+    ++run->version;
+  } else if (const Job* known = table_.Find(job)) {
+    RunOf(*known);
   }
   changed_.insert(std::string(job));
 }
@@ -304,8 +320,8 @@ void Engine::Published(const std::string& job, const Status& status) {
 }
 
 uint64_t Engine::VersionOf(std::string_view job) const {
-  const auto found = runs_.find(job);
-  return found == runs_.end() ? 0 : (options_.epoch << 32) + found->second.version;
+  const JobRun* run = runs_.Find(job);
+  return run == nullptr ? 0 : (options_.epoch << 32) + run->version;
 }
 
 double Engine::ProgressOf(const Job& job, TaskKind kind) const {

@@ -19,12 +19,13 @@
 #include <span>
 #include <string>
 #include <string_view>
-#include <unordered_map>
-#include <unordered_set>
 #include <vector>
 
+#include "mapreduce/jobtracker/datanode_state.h"
 #include "mapreduce/jobtracker/fair_share.h"
+#include "mapreduce/jobtracker/job_run.h"
 #include "mapreduce/jobtracker/pending_tasks.h"
+#include "mapreduce/jobtracker/preemption_plan.h"
 #include "mapreduce/jobtracker/running_attempts.h"
 #include "mapreduce/jobtracker/scheduler.h"
 #include "mapreduce/jobtracker/state/job_table.h"
@@ -65,6 +66,23 @@ struct RegistrationDetails {
   std::vector<std::string> jobs{};
 };
 
+// What keeps a TaskTracker from being drained.
+struct DrainProgress {
+  bool is_drained = false;
+  uint32_t running = 0;
+  // The streams and views that have a task there, and the jobs that need map output which is there.
+  std::vector<std::string> streams{}, jobs{};
+};
+
+// What a TaskTracker says about its disks with each heartbeat.
+struct DiskReport {
+  // It names the disks that have failed or are full, and is empty if there is none.
+  std::string problem{};
+  bool has_no_disk = false;
+  // Finished maps whose output was on a disk that has failed.
+  std::vector<AttemptId> lost_maps{};
+};
+
 enum class CommitAnswer : uint8_t { kGranted, kRefused, kAskJournal, kNotYetKnown };
 
 class Engine {  // a function for each event
@@ -78,6 +96,7 @@ class Engine {  // a function for each event
     bool speculation = true;
     Duration locality_wait{};  // how long a job leaves slots free for closer ones, at each of two steps: its host, its rack
     std::vector<Queue> queues = {Queue{std::string(kDefaultQueue)}};
+    int64_t drain_timeout_ms = 3'600'000;
   };
   Engine(Options options, JobTable& table);
 
@@ -95,12 +114,21 @@ class Engine {  // a function for each event
   Status Kill(std::string_view job, std::string reason);
   Status KillAttempt(const AttemptId& id, std::string reason);  // its task runs again
   Status SetPriority(std::string_view job, std::string priority);
+  // Without a text, mapreduce.queues applies again. A queue that has unfinished jobs cannot be removed.
+  Status DefineQueues(std::optional<std::string> text);
+  // Without a deadline, a drain keeps the one that it has, and a new one gets Options::drain_timeout.
+  Status OrderDrain(const std::string& tracker, std::optional<int64_t> deadline_ms, int64_t wall_ms);
+  Status EndDrain(const std::string& tracker);
+  // Drains the trackers whose DataNode is out of service, and ends such a drain when it is back.
+  void FollowDataNodes(std::span<const DataNodeState> nodes, int64_t wall_ms);
   // The jobs whose local files the tracker may delete.
   std::vector<std::string> Register(TrackerInfo info, const std::vector<AttemptId>& running,
                                     const std::vector<AttemptId>& finished_maps, TimePoint now, int64_t wall_ms,
                                     const RegistrationDetails& details = {});
   // False: the tracker must register.
   bool Heartbeat(std::string_view tracker, uint64_t instance, const std::vector<AttemptUpdate>& updates, TimePoint now);
+  // It follows a heartbeat that was accepted.
+  void NoteDisks(std::string_view tracker, const DiskReport& report);
   CommitAnswer CanCommit(const AttemptId& attempt);  // kAskJournal: a CommitGranted was proposed; ask again once it is applied
   bool IsGranted(const AttemptId& attempt) const;
   void FetchFailed(const AttemptId& reducer, const AttemptId& map, const std::string& message);
@@ -133,45 +161,27 @@ class Engine {  // a function for each event
   uint64_t VersionOf(std::string_view job) const;
   double ProgressOf(const Job& job, TaskKind kind) const;
   bool waiting_for_trackers() const { return !awaited_.empty(); }
+  const std::vector<Queue>& queues() const { return queues_; }
+  const ShareTree& shares() const { return shares_; }
+  DrainProgress ProgressOfDrain(const std::string& tracker, int64_t wall_ms) const;
+  // Says what the job needs and who holds it, if it has tasks that could run and none of that kind runs. Otherwise it is empty.
+  std::string WhyWaiting(const Job& job) const;
   // For tests, after Begin and when all proposed facts are applied. It looks at every task.
   Status CheckInvariants() const;
 
  private:
-  struct FetchReports {
-    std::set<AttemptId> reducers;
-    uint32_t count = 0;
-  };
-  struct JobRun {  // what is known of an unfinished job besides the journal
-    PendingTasks pending;
-    // How many maps and reduces were looked at for `pending`. A large job is queued in slices, so that the loop stays responsive,
-    // and only as far ahead as the scheduler needs to find tasks near their input.
-    std::array<uint32_t, 2> queued{};
-    // For each tracker, the tasks whose map output or commit grant it has had. Their state says whether it still has.
-    std::unordered_map<std::string, std::vector<std::pair<TaskKind, uint32_t>>> holdings;
-    // Of the tasks that may have attempts which the journal does not mention, by TaskKey.
-    std::unordered_map<uint64_t, uint32_t> next_attempt;
-    std::unordered_set<std::string> trackers;  // that have, or had, something of it
-    std::map<std::string, uint32_t> failures;  // by tracker
-    std::set<std::string> unwanted;            // trackers that it avoids, as of the last RefreshSlots
-    std::map<AttemptId, FetchReports> fetch_reports;
-    // For each stage, OutputChange::events of the last change that the engine has acted on.
-    std::map<size_t, uint32_t> handled_changes;
-    // How long the latest finished tasks took, maps and reduces. A reduce can end only after the last map: before it, it waits.
-    std::array<std::vector<int64_t>, 2> durations_ms;
-    int64_t last_map_ms = 0;
-    std::optional<TimePoint> left_free;  // since when it has left slots free that are far from its input
-    // For maps and for reduces: since when tasks have been waiting while none of them runs.
-    std::array<std::optional<TimePoint>, 2> stalled_since;
-    // After a preemption, none of its reducers starts early before this time.
-    TimePoint early_reduces_from{};
-
-    void NoteFinished(TaskKind kind, int64_t started_ms, int64_t finished_ms);
-    int64_t AgeOf(TaskKind kind, int64_t started_ms, int64_t now_ms) const;
-    // Whether tasks are over about as fast as messages travel.
-    bool HasShortTasks(TaskKind kind) const;
-    uint64_t version = 1;
+  // Room that only one job may take, as soon as the victims have ended. Its trackers offer no slots meanwhile.
+  struct Earmark {
+    std::string job;
+    TaskKind kind = TaskKind::kMap;
+    uint32_t tasks = 0;
+    std::vector<std::string> trackers{};
+    std::vector<AttemptId> victims{};
+    std::string reason{};
+    TimePoint until{}, next_order{};
   };
 
+  JobRun& RunOf(const Job& job);
   void Touch(std::string_view job);
   void Inherit(const Job& job);
   void QueueSlice(const Job& job);
@@ -195,39 +205,70 @@ class Engine {  // a function for each event
   void RemoveRunning(const AttemptId& id);
   void NoteSuccess(const Job& job, const TaskSucceeded& fact, int64_t time_ms);
 
-  // Who gets a slot (engine_slots.cc).
-  struct JobClaims {
-    std::vector<const Job*> jobs;  // that run, by age
-    std::vector<Claim> claims;     // of each
-  };
-  JobClaims ClaimsOf(TaskKind kind) const;
-  WaitingJob Waiting(const Job& job, const PendingTasks& tasks, const JobRun& run) const;
-  // Notes whether the job's tasks of this kind are stalled, and returns whether they have been for too long.
-  bool HasStalledTooLong(const Job& job, TaskKind kind, TimePoint now);
-  Locality FarthestFor(const JobRun& run, TimePoint now) const;
-  void NoteLeftFree(std::span<const WaitingJob> jobs, std::span<const Assignment> assignments, uint32_t free_maps, TimePoint now);
+  // What trackers offer, and what jobs claim (engine_slots.cc).
   std::set<std::string> Unwanted(const JobRun& run) const;
   // How many reducers the job could run now, in its own slots and in free ones. It stops counting when they are many.
   uint32_t CountReduceSlotsFor(const Job& job);
+  bool TakesTasks(const Tracker& tracker) const;
   // Brings `slots_` up to date for the trackers that have changed.
   void RefreshSlots(int64_t wall_ms);
   // The same, without looking again at which trackers are set aside.
   void RefreshStaleSlots();
   TrackerSlots FreeSlots(const Tracker& tracker) const;
-  void NoteShares(TaskKind kind, std::span<WaitingJob> jobs) const;
   AttemptLoad LoadOf(const AttemptId& id, const Tracker& tracker) const;
-  uint32_t SlotsHeldBy(const Job& job, TaskKind kind) const;
+  void LoadQueues();
+  void MarkClaimsStale(JobRun& run);
+  void MarkAllClaimsStale();
+  void RefreshStaleClaims(TimePoint now);
+  void RefreshClaims(JobRun& run, TimePoint now);
+  Claim ClaimOf(const JobRun& run, Lane lane) const;
+  void LeaveShares(JobRun& run);
+  void RefreshShares(TimePoint now, int64_t wall_ms);
+
+  // Who gets a slot (engine_round.cc).
+  WaitingJob Waiting(const JobRun& run, TaskKind kind) const;
+  Locality FarthestFor(const JobRun& run, TimePoint now) const;
+  WaitingJob WaitingAt(const JobRun& run, TaskKind kind, TimePoint now) const;
+  void CountStarted(JobRun& run, Lane lane, uint32_t tasks);
+  void StartStream(JobRun& run, Round& round);
+  void ServeEarmark(const Earmark& earmark, Round& round);
+  ShareNode* NextTurn(Lane lane);
+  // Returns false if the job passes over a free slot that is too far from its input.
+  bool ServeTurn(JobRun& run, Lane lane, Round& round, TimePoint now);
+  // Returns the jobs that wait for a closer slot.
+  std::vector<JobRun*> ServeRunnableTasks(Round& round, TimePoint now);
+  void ServeEarlyReduces(std::span<JobRun* const> waiting_for_locality, Round& round, TimePoint now);
   void Launch(const Assignment& assignment, int64_t wall_ms);
+  void Speculate(JobRun& run, TaskKind kind, int64_t wall_ms);
   void Speculate(int64_t wall_ms);
 
   // Who has to give a slot back (engine_preemption.cc).
-  static bool LacksReduceInput(const Job& job) { return !job.IsStageDone(job.stage_maps.size() - 1); }
-  bool WaitsForMaps(const Job& job, const AttemptId& id) const;
+  bool WaitsForMaps(const JobRun& run, const AttemptId& id) const;
   void PreemptForRunnableTasks(const Shortages& shortages, TimePoint now);
   void FreeRoom(const Tracker& tracker, ReducerRoom shortage, TimePoint now);
   void PreemptAboveQueueMaximum(TimePoint now);
   void PreemptWaitingReducer(const AttemptId& id, TimePoint now);
-  void PreemptForQueues(TimePoint now);
+  std::vector<PreemptionRequest> FindOverdueJobs(TimePoint now) const;
+  void DescribeTrackers(PreemptionPlanner& planner, int64_t wall_ms) const;
+  void PreemptForShares(TimePoint now, int64_t wall_ms);
+  void Preempt(const PreemptionRequest& request, std::vector<PlannedRoom> rooms, TimePoint now);
+  void EndJobThatFillsAllDisks(TimePoint now);
+  void ReleaseStream(const JobRun& run);
+  void AddEarmark(Earmark earmark, std::string reason, TimePoint now);
+  void KillVictims(Earmark& earmark, TimePoint now);
+  std::vector<Earmark> TakeReadyEarmarks(TimePoint now);
+
+  // engine_drain.cc
+  void NoteDrainChanged(const std::string& tracker);
+  void EnforceDrains(int64_t wall_ms);
+  void MoveOffDrainingTrackers(Round& round, TimePoint now);
+
+  // engine_waits.cc
+  std::string WhyNoTrackerServes() const;
+  std::string WhyStreamWaits(const JobRun& run) const;
+  std::string WhyTasksWait(const JobRun& run, TaskKind kind) const;
+  // Names the jobs that hold most. With `queue`, only those of that queue count.
+  std::string DescribeHolders(const JobRun& waiting, TaskKind kind, const ShareNode* queue) const;
 
   // engine_invariants.cc
   Status CheckTaskInvariants(const Job& job, TaskKind kind) const;
@@ -236,7 +277,20 @@ class Engine {  // a function for each event
   JobTable& table_;
   TrackerTable trackers_;
   RunningAttempts running_;
-  std::map<std::string, JobRun, std::less<>> runs_;
+  ByName<JobRun> runs_;
+  std::vector<Queue> queues_;
+  ShareTree shares_;
+  // The jobs that have a place in `shares_` by age, the streams among them, and the jobs whose claims there are out of date.
+  std::map<uint64_t, JobRun*> sharing_, streams_;
+  std::vector<JobRun*> stale_claims_;
+  // The slots of each kind and the memory of the trackers that take tasks, as of the last RefreshShares.
+  std::array<double, 2> total_slots_{};
+  double total_memory_ = 0;
+  TimePoint next_share_refresh_{};
+  std::vector<Earmark> earmarks_;
+  std::multiset<std::string> earmarked_;
+  // The attempts on draining trackers that never end by themselves, as of the last tick.
+  std::vector<AttemptId> to_move_;
   // The trackers that were alive in the term before and have not registered, and until when each is waited for.
   std::map<std::string, TimePoint, std::less<>> awaited_;
   // The trackers that have died, and whose attempts and map output have not been given up yet.
@@ -248,7 +302,6 @@ class Engine {  // a function for each event
   // Heartbeats that change nothing cause no scheduling round before this time.
   TimePoint next_round_{};
   uint64_t next_job_ = 1;
-  std::map<std::pair<TaskKind, size_t>, TimePoint> hungry_;  // queues that have less than they are due, since when
   // Since when every scheduling round has had runnable tasks that need the room of waiting reducers.
   std::optional<TimePoint> shortage_since_;
 

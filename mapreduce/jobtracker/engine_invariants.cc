@@ -7,9 +7,9 @@ namespace tusk::mr::jobtracker {
 
 Status Engine::CheckTaskInvariants(const Job& job, TaskKind kind) const {
   Invariants check(job.id);
-  check.Require(runs_.contains(job.id), "the engine knows every job of the table");
+  check.Require(runs_.Find(job.id) != nullptr, "the engine knows every job of the table");
   TUSK_TRY(check.status());
-  const JobRun& run = runs_.at(job.id);
+  const JobRun& run = runs_.At(job.id);
   size_t pending = 0, attempts = 0, done = 0;
   for (uint32_t index = 0; index < job.tasks(kind).size(); ++index) {
     const TaskId id{job.id, kind, index};
@@ -34,6 +34,12 @@ Status Engine::CheckTaskInvariants(const Job& job, TaskKind kind) const {
   check.Require(pending == run.pending.size(kind), "the pending tasks are counted");
   check.Require(attempts == running_.CountOfJob(job.id, kind), "the running attempts are counted");
   check.Require(done == (kind == TaskKind::kMap ? job.maps_done : job.reduces_done), "the finished tasks are counted");
+  if (!run.has_stale_claims) {
+    const Lane lane = run.LaneOf(kind);
+    check.Require((run.share != nullptr) == (job.phase == JobPhase::kRunning), "exactly the running jobs share the cluster");
+    check.Require(run.share == nullptr || run.share->claim(lane) == ClaimOf(run, lane),
+                  "a job claims what it runs and waits for");
+  }
   check.Require(pending == 0 || !IsFinished(job.phase), "a finished job has no pending task");
   return check.status();
 }
@@ -52,8 +58,7 @@ Status Engine::CheckInvariants() const {
     if (stale_slots_.contains(name)) continue;
     const auto cached = slots_.all().find(name);
     const bool is_offered = cached != slots_.all().end();
-    const bool is_usable = tracker.alive && !tracker.suspect && !aside_.contains(name);
-    check.Require(is_offered == is_usable, "exactly the usable trackers offer slots");
+    check.Require(is_offered == TakesTasks(tracker), "exactly the usable trackers offer slots");
     if (!is_offered) continue;
     check.Require(cached->second == FreeSlots(tracker), "the free and the preemptible room follow from the running attempts");
     check.Require(slots_.with_preemptible().contains(&cached->second) == (cached->second.preemptible != ReducerRoom{}),

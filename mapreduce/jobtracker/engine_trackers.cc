@@ -39,7 +39,7 @@ std::vector<std::string> Engine::Register(TrackerInfo info, const std::vector<At
     if (job == nullptr || IsFinished(job->phase)) {
       forget.insert(id);
     } else {
-      runs_[id].trackers.insert(name);
+      RunOf(*job).trackers.insert(name);
     }
   }
   std::set<AttemptId> still_running, still_finished;
@@ -49,7 +49,7 @@ std::vector<std::string> Engine::Register(TrackerInfo info, const std::vector<At
       forget.insert(id.task.job);
     } else {
       still_finished.insert(id);
-      runs_[job->id].trackers.insert(name);
+      RunOf(*job).trackers.insert(name);
     }
   }
   for (size_t i = 0; i < running.size(); ++i) {
@@ -61,18 +61,20 @@ std::vector<std::string> Engine::Register(TrackerInfo info, const std::vector<At
       continue;
     }
     still_running.insert(id);
-    JobRun& run = runs_[job->id];
+    JobRun& run = RunOf(*job);
     run.trackers.insert(name);
     if (task->FindEnded(id.attempt) != nullptr) continue;  // its report was journaled, the answer to it lost
     const int64_t age_ms = i < details.running_ms.size() ? details.running_ms[i] : 0;
     if (running_.Find(id) == nullptr) AddRunning(id, {.tracker = name, .started_ms = wall_ms - age_ms, .progress_unknown = true});
     run.pending.Remove(id.task.kind, id.task.index);
+    MarkClaimsStale(run);
     uint32_t& next = run.next_attempt[TaskKey(id.task)];
     next = std::max(next, id.attempt + 1);
     Touch(job->id);
   }
   newly_dead_.erase(name);
   const bool was_awaited = awaited_.erase(name) > 0;
+  if (was_awaited && awaited_.empty()) MarkAllClaimsStale();
   if (!repeated) {
     LoseTracker(name, "TaskTracker " + name + " started again without it", still_running, still_finished);
     if (!was_awaited) facts_.push_back(TrackerJoined{name});
@@ -88,6 +90,21 @@ bool Engine::Heartbeat(std::string_view tracker, uint64_t instance, const std::v
   if (!trackers_.Heard(tracker, instance, now)) return false;
   for (const AttemptUpdate& update : updates) Update(tracker, update);
   return true;
+}
+
+void Engine::NoteDisks(std::string_view tracker, const DiskReport& report) {
+  const Tracker& known = *trackers_.Find(tracker);
+  if (known.has_no_disk != report.has_no_disk) {
+    stale_slots_.insert(known.name);
+    next_round_ = {};
+  }
+  trackers_.SetDisks(tracker, report.problem, report.has_no_disk);
+  for (const AttemptId& id : report.lost_maps) {
+    const Job* job = table_.Find(id.task.job);
+    const TaskState* task = job == nullptr || job->spec.reducers == 0 ? nullptr : job->Find(id.task);
+    if (task == nullptr || !task->done || task->winner != id.attempt || task->tracker != tracker) continue;
+    facts_.push_back(OutputLost{id, false, "its output was on a disk of " + known.name + " that has failed"});
+  }
 }
 
 void Engine::Update(std::string_view tracker, const AttemptUpdate& update) {
@@ -106,11 +123,14 @@ void Engine::Update(std::string_view tracker, const AttemptUpdate& update) {
     case State::kCommitPending: {
       const bool pending = update.state == State::kCommitPending;
       if (running->progress != update.progress || running->commit_pending != pending) Touch(job->id);
-      const bool was_waiting = WaitsForMaps(*job, update.attempt);
+      const auto waits = [&] {
+        return update.attempt.task.kind == TaskKind::kReduce && WaitsForMaps(RunOf(*job), update.attempt);
+      };
+      const bool was_waiting = waits();
       running->progress = update.progress;
       running->commit_pending = pending;
       running->progress_unknown = false;
-      if (was_waiting != WaitsForMaps(*job, update.attempt)) stale_slots_.insert(running->tracker);
+      if (was_waiting != waits()) stale_slots_.insert(running->tracker);
       running_.CountProgress(update.attempt, job->Find(update.attempt.task)->done ? 0 : update.progress);
       if (std::string why = WhySuperseded(*job, update.attempt); !why.empty()) {
         commands_.push_back({Command::Kind::kKill, running->tracker, update.attempt, std::move(why)});
@@ -202,7 +222,7 @@ void Engine::FetchFailed(const AttemptId& reducer, const AttemptId& map, const s
       task->winner != map.attempt) {
     return;  // an old report: the event `lost`, and the new output, are on their way to the reducer
   }
-  FetchReports& reports = runs_[job->id].fetch_reports[map];
+  FetchReports& reports = RunOf(*job).fetch_reports[map];
   reports.reducers.insert(reducer);
   ++reports.count;
   // Without stages, the readers are the reducers, which need not be listed.
@@ -219,7 +239,9 @@ void Engine::FetchFailed(const AttemptId& reducer, const AttemptId& map, const s
   if (tracker == nullptr && awaited_.contains(task->tracker)) return;
   const bool unreachable = tracker == nullptr || tracker->suspect;
   if (!unreachable && reports.reducers.size() < needed && reports.count < kFetchReports) return;
-  facts_.push_back(OutputLost{map, !unreachable, "its output could not be fetched: " + message});
+  // After the deadline of a drain, the tracker may be stopped at any moment.
+  const bool is_failure = !unreachable && !table_.drains().contains(task->tracker);
+  facts_.push_back(OutputLost{map, is_failure, "its output could not be fetched: " + message});
 }
 
 void Engine::LaunchFailed(std::string_view tracker, const std::vector<AttemptId>& attempts, const Status& why) {
@@ -247,7 +269,9 @@ void Engine::LoseTracker(const std::string& name, const std::string& why, const 
   }
   for (const auto& [age, job] : table_.unfinished()) {
     if (job->phase != JobPhase::kRunning) continue;
-    auto& held = runs_[job->id].holdings[name];
+    const auto holding = RunOf(*job).holdings.find(name);
+    if (holding == RunOf(*job).holdings.end()) continue;
+    auto& held = holding->second;
     std::ranges::sort(held);
     held.erase(std::unique(held.begin(), held.end()), held.end());
     for (const auto& [kind, index] : held) {
@@ -286,10 +310,12 @@ void Engine::Tick(TimePoint now, int64_t wall_ms) {
     LoseTracker(name, "TaskTracker " + name + " did not come back after a restart of the JobTracker", {}, {});
     facts_.push_back(TrackerLost{name});
     awaited = awaited_.erase(awaited);
+    if (awaited_.empty()) MarkAllClaimsStale();
   }
+  EnforceDrains(wall_ms);
   // These judge by what runs, which is not known before all trackers have registered.
   if (awaited_.empty()) {
-    PreemptForQueues(now);
+    RefreshShares(now, wall_ms);
     PreemptAboveQueueMaximum(now);
     if (options_.speculation) Speculate(wall_ms);
   }

@@ -1,10 +1,9 @@
 #include "mapreduce/jobtracker/fair_share.h"
 
+#include <glog/logging.h>
+
 #include <algorithm>
 #include <charconv>
-#include <cmath>
-#include <functional>
-#include <queue>
 #include <utility>
 
 #include "common/base/try.h"
@@ -14,7 +13,8 @@
 namespace tusk::mr::jobtracker {
 namespace {
 
-constexpr double kMaxWeight = 1'000'000;
+constexpr double kMinWeight = 1e-6, kMaxWeight = 1e6;
+constexpr size_t kMaxQueues = 1000;
 
 // The parts between separators, trimmed.
 std::vector<std::string_view> PartsOf(std::string_view text, char separator) {
@@ -40,65 +40,12 @@ Status SetRule(std::string_view rule, Queue* queue) {
   const std::string_view name = text::Trim(rule.substr(0, equals));
   const std::string_view value = equals == std::string_view::npos ? "" : text::Trim(rule.substr(equals + 1));
   const bool known =
-      (name == "weight" && ParseNumber(value, &queue->weight) && queue->weight > 0 && queue->weight <= kMaxWeight) ||
+      (name == "weight" && ParseNumber(value, &queue->weight) && queue->weight >= kMinWeight && queue->weight <= kMaxWeight) ||
       (name == "min" && ParseNumber(value, &queue->min_slots)) ||
       (name == "max" && ParseNumber(value, &queue->max_slots) && queue->max_slots > 0);
   if (known) return OkStatus();
   return InvalidArgument("\"" + std::string(rule) + "\" is no rule for the queue " + queue->name +
                          "; write weight=NUMBER, min=SLOTS or max=SLOTS, for example prod:weight=3,min=4,max=20");
-}
-
-struct SlotCup {
-  uint32_t given = 0, wanted = 0;
-  double weight = 1;
-
-  // What it has when every cup is filled until its slots divided by its weight reach `level`.
-  uint32_t At(double level) const {
-    return static_cast<uint32_t>(std::clamp(std::ceil(level * weight), static_cast<double>(given), static_cast<double>(wanted)));
-  }
-};
-
-// Returns a level at which the cups take at most `slots` more, and not many fewer.
-double FindLevel(std::span<const SlotCup> cups, uint64_t slots) {
-  constexpr int kMaxBisections = 64;
-  double low = 0, high = 0;
-  for (const SlotCup& cup : cups) high = std::max(high, cup.wanted / cup.weight);
-  uint64_t taken_at_low = 0;
-  for (int step = 0; step < kMaxBisections && slots - taken_at_low > cups.size(); ++step) {
-    const double level = (low + high) / 2;
-    uint64_t taken = 0;
-    for (const SlotCup& cup : cups) taken += cup.At(level) - cup.given;
-    (taken <= slots ? low : high) = level;
-    if (taken <= slots) taken_at_low = taken;
-  }
-  // Slightly less, so that rounding cannot decide between cups that are equal.
-  return low * (1 - 1e-9);
-}
-
-// Gives slots away as if one by one, each to the first of the cups that have the least for their weight, and returns how many are
-// left. Most are given at once, so the time does not grow with the number of slots.
-uint32_t FillCups(std::span<SlotCup> cups, uint32_t slots) {
-  uint64_t room = 0;
-  for (const SlotCup& cup : cups) room += cup.wanted - cup.given;
-  if (room <= slots) {
-    for (SlotCup& cup : cups) cup.given = cup.wanted;
-    return slots - static_cast<uint32_t>(room);
-  }
-  const double level = FindLevel(cups, slots);
-  using Turn = std::pair<double, size_t>;
-  std::priority_queue<Turn, std::vector<Turn>, std::greater<>> turns;
-  for (size_t i = 0; i < cups.size(); ++i) {
-    const uint32_t filled = cups[i].At(level);
-    slots -= filled - std::exchange(cups[i].given, filled);
-    if (filled < cups[i].wanted) turns.emplace(filled / cups[i].weight, i);
-  }
-  for (; slots > 0; --slots) {
-    const size_t next = turns.top().second;
-    turns.pop();
-    SlotCup& cup = cups[next];
-    if (++cup.given < cup.wanted) turns.emplace(cup.given / cup.weight, next);
-  }
-  return 0;
 }
 
 }  // namespace
@@ -107,6 +54,7 @@ Result<std::vector<Queue>> ParseQueues(std::string_view text) {
   std::vector<Queue> queues;
   for (const std::string_view part : PartsOf(text, ';')) {
     if (part.empty()) continue;
+    if (queues.size() == kMaxQueues) return InvalidArgument("at most " + std::to_string(kMaxQueues) + " queues are possible");
     const size_t colon = part.find(':');
     Queue queue;
     queue.name = text::Trim(part.substr(0, colon));
@@ -142,46 +90,29 @@ double PriorityWeight(std::string_view priority) {
   return 0;
 }
 
-std::vector<uint32_t> FairShares(uint32_t slots, std::span<const Queue> queues, std::span<const Claim> claims) {
-  std::vector<uint64_t> wanted(queues.size(), 0);
-  std::vector<std::vector<SlotCup>> jobs(queues.size());
-  for (const Claim& claim : claims) {
-    const uint32_t most = claim.running + claim.waiting;
-    wanted[claim.queue] += most;
-    jobs[claim.queue].push_back({0, most, claim.weight});
+std::vector<double> DivideByWeight(double total, std::span<const ShareBounds> bounds) {
+  // The sum of the shares grows with the level, which is a share divided by its weight. Its slope changes at each bound.
+  std::vector<std::pair<double, double>> slope_changes;
+  double least = 0;
+  for (const ShareBounds& one : bounds) {
+    CHECK_LE(one.least, one.most);
+    least += one.least;
+    slope_changes.emplace_back(one.least / one.weight, one.weight);
+    slope_changes.emplace_back(one.most / one.weight, -one.weight);
   }
-  std::vector<SlotCup> minima, totals;
-  for (size_t q = 0; q < queues.size(); ++q) {
-    const auto most = static_cast<uint32_t>(std::min<uint64_t>(wanted[q], queues[q].max_slots));
-    minima.push_back({0, std::min(most, queues[q].min_slots), std::max<double>(queues[q].min_slots, 1)});
-    totals.push_back({0, most, queues[q].weight});
+  std::ranges::sort(slope_changes);
+  double level = 0, sum = least, slope = 0;
+  for (const auto& [next, change] : slope_changes) {
+    if (sum >= total) break;
+    const double rise = slope * (next - level);
+    level = sum + rise > total ? level + (total - sum) / slope : next;
+    sum += rise;
+    slope += change;
   }
-  const uint32_t left = FillCups(minima, slots);
-  // A queue that has its minimum already gets no more until the others have caught up by weight.
-  for (size_t q = 0; q < queues.size(); ++q) totals[q].given = minima[q].given;
-  FillCups(totals, left);
-  for (size_t q = 0; q < queues.size(); ++q) FillCups(jobs[q], totals[q].given);
-  std::vector<uint32_t> shares;
-  std::vector<size_t> next(queues.size(), 0);
-  for (const Claim& claim : claims) shares.push_back(jobs[claim.queue][next[claim.queue]++].given);
-  return shares;
-}
-
-std::vector<uint32_t> SharesWithEarlyLast(uint32_t slots, std::span<const Queue> queues, std::span<const Claim> claims) {
-  if (std::ranges::none_of(claims, &Claim::is_early)) return FairShares(slots, queues, claims);
-  std::vector<Queue> left(queues.begin(), queues.end());
-  std::vector<uint32_t> shares(claims.size());
-  for (const bool is_early : {false, true}) {
-    std::vector<Claim> tier;
-    for (const Claim& claim : claims) tier.push_back(claim.is_early == is_early ? claim : Claim{claim.queue});
-    const std::vector<uint32_t> given = FairShares(slots, left, tier);
-    for (size_t i = 0; i < claims.size(); ++i) {
-      Queue& queue = left[claims[i].queue];
-      queue.min_slots -= std::min(queue.min_slots, given[i]);
-      queue.max_slots -= given[i];
-      slots -= given[i];
-      shares[i] += given[i];
-    }
+  std::vector<double> shares;
+  shares.reserve(bounds.size());
+  for (const ShareBounds& one : bounds) {
+    shares.push_back(least > total ? one.least * total / least : std::clamp(level * one.weight, one.least, one.most));
   }
   return shares;
 }

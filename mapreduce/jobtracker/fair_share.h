@@ -1,8 +1,5 @@
-// How many slots each job may hold: queues share the cluster by weight, jobs share their queue by priority.
+// Queues and priorities, and the division of an amount by weights.
 //
-// Weighted max-min fairness on both levels: nobody gets more than it can use, what one leaves goes to the others, and of two that
-// want more the one that holds less for its weight comes first. A queue below its minimum comes before all that are not.
-// Source: Ghodsi et al., "Dominant Resource Fairness", NSDI 2011, section 2, for one resource.
 // Thread: pure functions.
 #pragma once
 
@@ -36,18 +33,13 @@ const Queue* FindQueue(std::span<const Queue> queues, std::string_view name);
 // 4, 2, 1, 1/2, 1/4 for VERY_HIGH, HIGH, NORMAL, LOW, VERY_LOW; "" is NORMAL; 0: no priority of this name.
 double PriorityWeight(std::string_view priority);
 
-// What one job holds and could use of one kind of slot.
-struct Claim {
-  size_t queue = 0;  // index into the queues
+struct ShareBounds {
   double weight = 1;
-  uint32_t running = 0, waiting = 0;
-  // The tasks are reducers of a job whose maps are not done.
-  bool is_early = false;
+  double least = 0, most = 0;
 };
 
-// For each claim, how many of `slots` it should hold, running ones included; in the order of the claims where all else is equal.
-std::vector<uint32_t> FairShares(uint32_t slots, std::span<const Queue> queues, std::span<const Claim> claims);
-// As FairShares, but the early claims share only what the others leave of the slots and of each queue's maximum.
-std::vector<uint32_t> SharesWithEarlyLast(uint32_t slots, std::span<const Queue> queues, std::span<const Claim> claims);
+// Weighted max-min fairness: each gets the same for its weight, but within its bounds. If `total` does not cover the lower bounds,
+// it is divided in proportion to them.
+std::vector<double> DivideByWeight(double total, std::span<const ShareBounds> bounds);
 
 }  // namespace tusk::mr::jobtracker

@@ -124,6 +124,7 @@ history::JobSummary SummaryOf(const Engine& engine, const Job& job) {
   summary.queue = job.spec.queue_name();
   summary.priority = job.spec.priority_name();
   summary.failure = job.failure;
+  summary.waiting = engine.WhyWaiting(job);
   summary.outcome = OutcomeOf(job.phase);
   summary.submitted_ms = job.submitted_ms;
   summary.finished_ms = job.finished_ms;

@@ -123,7 +123,7 @@ Result<LogIndex> VisitJobSnapshot(storage::Disk& disk, const std::string& path, 
 }  // namespace
 
 SnapshotPlan PlanSnapshot(const JobTable& table, LogIndex index, Term term) {
-  SnapshotPlan plan{index, term, {}, Started{table.identifier(), {table.trackers().begin(), table.trackers().end()}}};
+  SnapshotPlan plan{index, term, {}, table.CarryOver(table.identifier())};
   for (const auto& [first, job] : table.by_age()) plan.jobs.emplace(job->id, first);
   return plan;
 }

@@ -13,6 +13,7 @@
 #include "common/rpc/leader_client.h"
 #include "common/runtime/ticks.h"
 #include "common/security/token_follower.h"
+#include "dfs/client/admin.h"
 #include "dfs/client/users.h"
 #include "dfs/protocol/nameservice.h"
 #include "dfs/protocol/settings.h"
@@ -32,6 +33,7 @@ namespace {
 // The DFS is tried again by whoever needs it; one try must not hold up a stop.
 constexpr std::chrono::milliseconds kDfsPatience{5'000};
 constexpr std::chrono::milliseconds kNameNodePatience{500};  // with it, of who asks whether this JobTracker is ready
+constexpr std::chrono::milliseconds kReportPatience{1000};
 constexpr uint64_t kMinJobSegmentBytes = 64 << 10;
 
 JobFinisher::FileSystemSource ConnectLazily(const config::Config& config) {
@@ -57,6 +59,23 @@ Status ReachAnyNameNode(const std::vector<net::Endpoint>& namenodes) {
     if (reached.ok()) break;
   }
   return reached;
+}
+
+Result<AdminService::DataNodeSource> ConnectToDataNodeReport(const config::Config& config,
+                                                             std::function<Status()> reach_namenode) {
+  TUSK_ASSIGN(auto options, dfs::ClientOptions::FromConfig(config));
+  options.timeout = std::min(options.timeout, kReportPatience);
+  TUSK_ASSIGN(const std::shared_ptr<dfs::Admin> admin, dfs::Admin::Connect(std::move(options)));
+  return AdminService::DataNodeSource([admin, reach = std::move(reach_namenode)]() -> Result<std::vector<DataNodeState>> {
+    // A request would wait for a NameNode that is down, and a stop would wait for that request.
+    TUSK_TRY(reach());
+    TUSK_ASSIGN(const dfs::ClusterReport report, admin->Report());
+    std::vector<DataNodeState> nodes;
+    for (const dfs::NodeReport& one : report.nodes) {
+      nodes.push_back({one.node.name, one.node.host, one.admin == dfs::NodeAdminState::kInService});
+    }
+    return nodes;
+  });
 }
 
 // All JobTrackers may share one configuration, which then names the host of one of them. Each serves its pages on its own host.
@@ -159,6 +178,9 @@ Status JobTracker::Impl::LoadState() {
     TUSK_ASSIGN(namenodes, rpc::ParseAddressList(config.Get(dfs::kNameNodeAddress), dfs::kNameNodePort));
   }
   context->reach_namenode = [this] { return ReachAnyNameNode(namenodes); };
+  if (!namenodes.empty()) {
+    TUSK_ASSIGN(context->datanodes, ConnectToDataNodeReport(config, context->reach_namenode));
+  }
   TUSK_ASSIGN(auto queues, ParseQueues(config.Get(kQueues)));
   context->engine = {.heartbeat = config.Get(kHeartbeatInterval),
                      .dead_after = config.Get(kTrackerDeadAfter),
@@ -166,7 +188,8 @@ Status JobTracker::Impl::LoadState() {
                      .staging = config.Get(kStagingDir),
                      .speculation = config.Get(kSpeculation),
                      .locality_wait = config.Get(kLocalityWait),
-                     .queues = std::move(queues)};
+                     .queues = std::move(queues),
+                     .drain_timeout_ms = JobTrackerSetting(config, kDrainTimeout).count()};
   context->service = {config.Get(kHeartbeatInterval), static_cast<uint32_t>(config.Get(kMaxAttempts)), config.Get(kStagingDir),
                       [this] { return RepairStaging(); },
                       [this] { return space->CheckRoom().WithContext("the JobTracker accepts no new jobs"); }};

@@ -38,7 +38,8 @@ Status ReplayJournalCopy(std::string_view copy, JobTable& table,
 
 std::vector<Fact> FactsAfterRestore(const JobTable& table, uint64_t now_s) {
   std::vector<Fact> facts = FactsToDropJobs(table, std::numeric_limits<Term>::max(), "the JobTracker was restored from a backup");
-  facts.insert(facts.begin(), Started{std::max(now_s + kJobIdLeadSeconds, table.identifier() + 1), {}});
+  facts.insert(facts.begin(),
+               Started{std::max(now_s + kJobIdLeadSeconds, table.identifier() + 1), {}, table.drains(), table.queues()});
   return facts;
 }
 

@@ -39,7 +39,8 @@ Leadership::Leadership(const MasterContext& context, Term term, JobTable& table,
       finisher_(tasks_, context.pool, links_, context.source, {context.group.cluster_id(), term}, ListenToFinisher()),
       shell_(context.loop, context.clock, engine_, context.group, applied, links_, finisher_, context.engine.staging),
       keeper_(context.history, context.loop, context.clock, context.pool, shell_, context.source),
-      service_(context.service, identifier_, context.loop, shell_, context.pool, context.source, context.access) {}
+      service_(context.service, identifier_, context.loop, shell_, context.pool, context.source, context.access),
+      admin_(shell_, context.pool, context.access, context.datanodes) {}
 
 JobFinisher::Listener Leadership::ListenToFinisher() {
   JobFinisher::Listener listener;
@@ -62,13 +63,13 @@ void Leadership::Begin(const TrackerTable& known) {
     keeper_.Ended(job, last);
     if (const Job* ended = engine_.table().Find(job)) context_.figures.Ended(*ended);
   });
-  const JobTable& table = engine_.table();
-  engine_.Propose(Started{identifier_, {table.trackers().begin(), table.trackers().end()}});
+  engine_.Propose(engine_.table().CarryOver(identifier_));
   engine_.Begin(context_.clock.Now());
   shell_.Pump();
   for (const auto& [name, tracker] : known.all()) tasks_.Spawn(Announce(name, {tracker.host, tracker.rpc_port}));
   tasks_.Spawn(KeepStagingOpen());
   tasks_.Spawn(KeepHistoryForever());
+  tasks_.Spawn(admin_.FollowDataNodesForever());
 }
 
 Task<void> Leadership::Announce(std::string tracker, net::Endpoint endpoint) {

@@ -9,6 +9,7 @@
 #include <string>
 
 #include "coordination/master/master_group.h"
+#include "mapreduce/jobtracker/admin_service.h"
 #include "mapreduce/jobtracker/history_keeper.h"
 #include "mapreduce/jobtracker/pages.h"
 #include "mapreduce/jobtracker/service.h"
@@ -33,6 +34,7 @@ struct MasterContext {
   HistoryKeeper::Options history = {};
   // Returns ok if a NameNode accepts connections. It blocks for a moment.
   std::function<Status()> reach_namenode = {};
+  AdminService::DataNodeSource datanodes = {};
 };
 
 class Leadership {
@@ -46,6 +48,7 @@ class Leadership {
   Engine& engine() { return engine_; }
   Shell& shell() { return shell_; }
   Service& service() { return service_; }
+  AdminService& admin() { return admin_; }
   TaskGroup& tasks() { return tasks_; }
   // Whether the DFS has answered in this term.
   bool is_staging_prepared() const { return is_staging_prepared_; }
@@ -67,6 +70,7 @@ class Leadership {
   Shell shell_;
   HistoryKeeper keeper_;
   Service service_;
+  AdminService admin_;
   bool is_staging_prepared_ = false;
 };
 

@@ -149,6 +149,7 @@ JobPagesSource JobPagesOf(JobMaster& master, const std::function<Status()>& read
   jobs.now_ms = [&context] { return context.clock.WallMillis(); };
   jobs.stream = [&context](const history::JobRecord& record) -> std::string {
     if (!IsStream(record.job.arguments) || record.job.outcome != history::Outcome::kRunning) return {};
+    if (!record.job.waiting.empty()) return {};
     const auto files = context.source(record.job.user);
     const auto status = files.ok() ? AskDriver(record, **files, kDriverPatience) : Result<stream::StreamStatus>(files.status());
     return status.ok() ? StreamSection(*status) : StreamSection(status.status());

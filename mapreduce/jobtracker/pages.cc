@@ -23,7 +23,25 @@ void AddJob(const Engine& engine, const Job& job, const Viewer& viewer, JsonWrit
   json.Add("output", is_visible ? job.spec.output : std::string());
   json.Add("submitted_ms", job.submitted_ms, "finished_ms", job.finished_ms);
   if (is_visible) json.AddUnlessEmpty("failure", job.failure);
+  json.AddUnlessEmpty("waiting", engine.WhyWaiting(job));
   json.Add("page", "/jobs/" + job.id);
+}
+
+ListedTracker ListTracker(const Engine& engine, const Tracker& tracker, bool is_aside, int64_t wall_ms) {
+  ListedTracker listed{tracker, engine.running().Count(tracker.name, TaskKind::kMap),
+                       engine.running().Count(tracker.name, TaskKind::kReduce), is_aside};
+  if (!engine.table().drains().contains(tracker.name)) return listed;
+  listed.drain = engine.ProgressOfDrain(tracker.name, wall_ms).is_drained ? "drained" : "draining";
+  return listed;
+}
+
+void AddTracker(const ListedTracker& listed, JsonWriter& json) {
+  const Tracker& tracker = listed.tracker;
+  const char* const state = !tracker.alive ? "dead" : listed.set_aside ? "aside" : "alive";
+  json.Add("name", tracker.name, "host", tracker.host, "rack", tracker.rack, "state", state, "rpc_port", tracker.rpc_port);
+  json.Add("http_port", tracker.http_port, "map_slots", tracker.map_slots, "reduce_slots", tracker.reduce_slots);
+  json.Add("running_maps", listed.running_maps, "running_reduces", listed.running_reduces, "failures", tracker.failures);
+  json.AddUnlessEmpty("drain", listed.drain, "disk_problem", tracker.disk_problem);
 }
 
 observe::Counter& EndedJobs(observe::Metrics& metrics, const char* outcome) {
@@ -44,13 +62,7 @@ std::string StatusJson(const Engine& engine, uint64_t epoch, int64_t wall_ms, co
     });
     json.Array("trackers", [&] {
       for (const auto& [name, tracker] : engine.trackers().all()) {
-        json.Object("name", name, "host", tracker.host, "rack", tracker.rack, "state",
-                    !tracker.alive         ? "dead"
-                    : aside.contains(name) ? "aside"
-                                           : "alive",
-                    "rpc_port", tracker.rpc_port, "http_port", tracker.http_port, "map_slots", tracker.map_slots, "reduce_slots",
-                    tracker.reduce_slots, "running_maps", engine.running().Count(name, TaskKind::kMap), "running_reduces",
-                    engine.running().Count(name, TaskKind::kReduce), "failures", tracker.failures);
+        json.Object([&, one = ListTracker(engine, tracker, aside.contains(name), wall_ms)] { AddTracker(one, json); });
       }
     });
   });
@@ -76,8 +88,7 @@ JobListing ListJobs(const Engine& engine, int64_t wall_ms, const JobSearch& sear
   }
   const auto aside = engine.trackers().SetAside(wall_ms);
   for (const auto& [name, tracker] : engine.trackers().all()) {
-    listing.trackers.push_back({tracker, engine.running().Count(name, TaskKind::kMap),
-                                engine.running().Count(name, TaskKind::kReduce), aside.contains(name)});
+    listing.trackers.push_back(ListTracker(engine, tracker, aside.contains(name), wall_ms));
   }
   return listing;
 }

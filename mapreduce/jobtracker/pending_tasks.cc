@@ -64,7 +64,11 @@ std::optional<uint32_t> PendingTasks::Next(TaskKind kind, const HostMaps* host, 
 
 const PendingTasks::HostMaps* PendingTasks::on_host(const std::string& host) const {
   const auto found = by_host_.find(host);
-  return found == by_host_.end() ? nullptr : &found->second;
+  if (found == by_host_.end()) return nullptr;
+  if (NextOn(found->second, 0)) return &found->second;
+  // A host that is not listed is found to be missing much faster, and a job near its end is asked about all hosts again and again.
+  by_host_.erase(found);
+  return nullptr;
 }
 
 std::span<const std::string> PendingTasks::avoids(TaskKind kind, uint32_t index) const {

@@ -9,12 +9,12 @@
 
 #include <algorithm>
 #include <array>
+#include <boost/unordered/unordered_flat_map.hpp>
 #include <cstdint>
 #include <map>
 #include <optional>
 #include <span>
 #include <string>
-#include <unordered_map>
 #include <vector>
 
 #include "mapreduce/protocol/ids.h"
@@ -39,13 +39,20 @@ class PendingTasks {
   size_t size(TaskKind kind) const { return Of(kind).count; }
   // Returns the lowest waiting task that is not below `from`, among the maps of `host`, or among all tasks if that is null.
   std::optional<uint32_t> Next(TaskKind kind, const HostMaps* host, uint32_t from) const;
-  // Returns null only if no map waits for the host.
+  // Returns null if no map waits for the host. The result is valid until the next Add or Remove.
   const HostMaps* on_host(const std::string& host) const;
   // Returns false only if no map waits for any host.
   bool has_hosts() const { return !by_host_.empty(); }
   template <class Predicate>
   bool WaitsForHost(const Predicate& is_wanted) const {
-    return std::ranges::any_of(by_host_, [&](const auto& host) { return NextOn(host.second, 0) && is_wanted(host.first); });
+    for (auto host = by_host_.begin(); host != by_host_.end();) {
+      if (!NextOn(host->second, 0)) {
+        by_host_.erase(host++);
+      } else if (is_wanted((host++)->first)) {
+        return true;
+      }
+    }
+    return false;
   }
   std::span<const std::string> avoids(TaskKind kind, uint32_t index) const;
   const std::map<std::pair<TaskKind, uint32_t>, std::vector<std::string>>& all_avoids() const { return avoid_; }
@@ -65,7 +72,7 @@ class PendingTasks {
   std::optional<uint32_t> NextOn(const HostMaps& host, uint32_t from) const;
 
   std::array<Bitmap, 2> waiting_;
-  std::unordered_map<std::string, HostMaps> by_host_;
+  mutable boost::unordered_flat_map<std::string, HostMaps, std::hash<std::string>> by_host_;
   std::map<std::pair<TaskKind, uint32_t>, std::vector<std::string>> avoid_;
 };
 

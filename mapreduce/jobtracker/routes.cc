@@ -1,5 +1,6 @@
 #include "mapreduce/jobtracker/routes.h"
 
+#include <tuple>
 #include "common/base/try.h"
 #include "mapreduce/jobtracker/journal_backup.h"
 #include "mapreduce/protocol/methods.h"
@@ -7,13 +8,14 @@
 namespace tusk::mr::jobtracker {
 namespace {
 
-// Returns a handler that calls this method of the current term's service.
-template <class Request, class Reply>
-auto OnLeader(JobMaster& master, Task<Status> (Service::*method)(const rpc::CallContext&, Request, Reply)) {
+// Returns a handler that calls this method of one of the current term's services.
+template <class Owner, class Request, class Reply>
+auto OnLeader(JobMaster& master, Task<Status> (Owner::*method)(const rpc::CallContext&, Request, Reply)) {
   return [&master, method](const rpc::CallContext& call, Request request, Reply reply) -> Task<Status> {
     const auto leadership = co_await master.ConfirmLeadership();
     TUSK_CO_TRY(leadership.status());
-    const Status status = co_await ((*leadership)->service().*method)(call, request, reply);
+    Owner& owner = std::get<Owner&>(std::tie((*leadership)->service(), (*leadership)->admin()));
+    const Status status = co_await (owner.*method)(call, request, reply);
     // That is a NameNode's refusal, whose address the client must not take for a JobTracker's.
     if (status.code() == Code::kNotLeader) co_return Unavailable(status.message());
     // After its term, a refusal may rest on what only that term knew.
@@ -41,6 +43,8 @@ void AddJobTrackerMethods(rpc::Server& server, observe::Metrics& metrics, JobMas
   measured(kSubmit, OnLeader(master, &Service::Submit));
   measured(kKillJob, OnLeader(master, &Service::KillJob));
   measured(kSetPriority, OnLeader(master, &Service::SetPriority));
+  measured(kManageQueues, OnLeader(master, &AdminService::Queues));
+  measured(kDrainTracker, OnLeader(master, &AdminService::Drain));
   measured(kJobRecord, OnLeader(master, &Service::JobRecord));
   measured(kListJobs, OnLeader(master, &Service::ListJobs));
   measured(kAttempts, OnLeader(master, &Service::Attempts));

@@ -13,8 +13,8 @@ constexpr double kProgressOfTask = 1e6;
 
 void RunningAttempts::Add(const AttemptId& id, RunningAttempt attempt) {
   Remove(id);
-  by_tracker_[attempt.tracker].insert(id);
-  JobAttempts& job = jobs_[id.task.job];
+  by_tracker_.FindOrAdd(attempt.tracker).insert(id);
+  JobAttempts& job = jobs_.FindOrAdd(id.task.job);
   ++job.totals[static_cast<size_t>(id.task.kind)].attempts;
   job.by_task[TaskKey(id.task)][id.attempt] = std::move(attempt);
   ++size_;
@@ -23,23 +23,23 @@ void RunningAttempts::Add(const AttemptId& id, RunningAttempt attempt) {
 bool RunningAttempts::Remove(const AttemptId& id) {
   const RunningAttempt* attempt = Find(id);
   if (attempt == nullptr) return false;
-  const auto tracker = by_tracker_.find(attempt->tracker);
-  const auto job = jobs_.find(id.task.job);
-  Totals& totals = job->second.totals[static_cast<size_t>(id.task.kind)];
+  std::set<AttemptId>& of_tracker = by_tracker_.At(attempt->tracker);
+  JobAttempts& job = jobs_.At(id.task.job);
+  Totals& totals = job.totals[static_cast<size_t>(id.task.kind)];
   --totals.attempts;
   totals.progress -= attempt->counted_progress;
-  const auto task = job->second.by_task.find(TaskKey(id.task));
+  const auto task = job.by_task.find(TaskKey(id.task));
   task->second.erase(id.attempt);
-  if (task->second.empty()) job->second.by_task.erase(task);
-  if (job->second.by_task.empty()) jobs_.erase(job);
-  tracker->second.erase(id);
-  if (tracker->second.empty()) by_tracker_.erase(tracker);
+  if (task->second.empty()) job.by_task.erase(task);
+  if (job.by_task.empty()) jobs_.Erase(id.task.job);
+  // This comes last, because `id` may be the element.
+  of_tracker.erase(id);
   --size_;
   return true;
 }
 
 void RunningAttempts::CountProgress(const AttemptId& id, float progress) {
-  JobAttempts& job = jobs_.at(id.task.job);
+  JobAttempts& job = jobs_.At(id.task.job);
   RunningAttempt& attempt = job.by_task.at(TaskKey(id.task)).at(id.attempt);
   Totals& totals = job.totals[static_cast<size_t>(id.task.kind)];
   totals.progress -= attempt.counted_progress;
@@ -50,16 +50,15 @@ void RunningAttempts::CountProgress(const AttemptId& id, float progress) {
 }
 
 double RunningAttempts::ProgressOfJob(std::string_view job, TaskKind kind) const {
-  const auto found = jobs_.find(job);
-  if (found == jobs_.end()) return 0;
-  return static_cast<double>(found->second.totals[static_cast<size_t>(kind)].progress) / kProgressOfTask;
+  const JobAttempts* found = jobs_.Find(job);
+  return found == nullptr ? 0 : static_cast<double>(found->totals[static_cast<size_t>(kind)].progress) / kProgressOfTask;
 }
 
 const std::map<uint32_t, RunningAttempt>* RunningAttempts::FindTask(const TaskId& task) const {
-  const auto job = jobs_.find(task.job);
-  if (job == jobs_.end()) return nullptr;
-  const auto found = job->second.by_task.find(TaskKey(task));
-  return found == job->second.by_task.end() ? nullptr : &found->second;
+  const JobAttempts* job = jobs_.Find(task.job);
+  if (job == nullptr) return nullptr;
+  const auto found = job->by_task.find(TaskKey(task));
+  return found == job->by_task.end() ? nullptr : &found->second;
 }
 
 RunningAttempt* RunningAttempts::Find(const AttemptId& id) { return const_cast<RunningAttempt*>(std::as_const(*this).Find(id)); }
@@ -81,10 +80,10 @@ std::vector<AttemptId> RunningAttempts::OfTask(const TaskId& task) const {
 
 std::vector<AttemptId> RunningAttempts::OfJob(std::string_view job) const {
   std::vector<AttemptId> ids;
-  const auto found = jobs_.find(job);
-  if (found == jobs_.end()) return ids;
-  for (const auto& [key, attempts] : found->second.by_task) {
-    const TaskId task{found->first, static_cast<TaskKind>(key % 2), static_cast<uint32_t>(key / 2)};
+  const JobAttempts* found = jobs_.Find(job);
+  if (found == nullptr) return ids;
+  for (const auto& [key, attempts] : found->by_task) {
+    const TaskId task{std::string(job), static_cast<TaskKind>(key % 2), static_cast<uint32_t>(key / 2)};
     for (const auto& [number, attempt] : attempts) ids.push_back({task, number});
   }
   std::ranges::sort(ids, {}, [](const AttemptId& id) { return std::tuple(id.task.kind, id.task.index, id.attempt); });
@@ -93,13 +92,13 @@ std::vector<AttemptId> RunningAttempts::OfJob(std::string_view job) const {
 
 const std::set<AttemptId>& RunningAttempts::OfTracker(std::string_view tracker) const {
   static const std::set<AttemptId> kNoAttempts;
-  const auto found = by_tracker_.find(std::string(tracker));
-  return found == by_tracker_.end() ? kNoAttempts : found->second;
+  const std::set<AttemptId>* found = by_tracker_.Find(tracker);
+  return found == nullptr ? kNoAttempts : *found;
 }
 
 uint32_t RunningAttempts::CountOfJob(std::string_view job, TaskKind kind) const {
-  const auto found = jobs_.find(job);
-  return found == jobs_.end() ? 0 : found->second.totals[static_cast<size_t>(kind)].attempts;
+  const JobAttempts* found = jobs_.Find(job);
+  return found == nullptr ? 0 : found->totals[static_cast<size_t>(kind)].attempts;
 }
 
 uint32_t RunningAttempts::Count(std::string_view tracker, TaskKind kind) const {

@@ -5,14 +5,15 @@
 #pragma once
 
 #include <array>
+#include <boost/unordered/unordered_flat_map.hpp>
 #include <cstdint>
 #include <map>
 #include <set>
 #include <string>
 #include <string_view>
-#include <unordered_map>
 #include <vector>
 
+#include "mapreduce/jobtracker/state/by_name.h"
 #include "mapreduce/protocol/ids.h"
 
 namespace tusk::mr::jobtracker {
@@ -60,14 +61,14 @@ class RunningAttempts {
   };
   // Each report of a tracker looks its attempts up, so that must not take longer in a larger cluster.
   struct JobAttempts {
-    std::unordered_map<uint64_t, std::map<uint32_t, RunningAttempt>> by_task;  // by TaskKey, and then by number
-    std::array<Totals, 2> totals{};                                            // maps, reduces
+    boost::unordered_flat_map<uint64_t, std::map<uint32_t, RunningAttempt>> by_task;  // by TaskKey, and then by number
+    std::array<Totals, 2> totals{};                                                   // maps, reduces
   };
 
   const std::map<uint32_t, RunningAttempt>* FindTask(const TaskId& task) const;
 
-  std::map<std::string, JobAttempts, std::less<>> jobs_;
-  std::unordered_map<std::string, std::set<AttemptId>> by_tracker_;
+  ByName<JobAttempts> jobs_;
+  ByName<std::set<AttemptId>> by_tracker_;
   size_t size_ = 0;
 };
 

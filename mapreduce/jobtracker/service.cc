@@ -266,6 +266,7 @@ Task<Status> Service::JobStatus(const rpc::CallContext& call, wire::JobStatusReq
   const Job* job = engine.table().Find(id);
   if (job == nullptr) co_return UnknownJob(id);
   FillStatus(engine, *job, reply.initStatus());
+  reply.getStatus().setWaiting(engine.WhyWaiting(*job));
   reply.setVersion(engine.VersionOf(id));
   auto counters = reply.initCounters(static_cast<unsigned>(job->counters.size()));
   unsigned next = 0;

@@ -67,6 +67,16 @@ void ListAttempts(const Engine& engine, const Job& job, size_t begin, size_t end
   }
 }
 
+void FillDrain(const Engine& engine, const std::string& tracker, int64_t wall_ms, wire::ClusterStatusReply::Drain::Builder to) {
+  const DrainProgress progress = engine.ProgressOfDrain(tracker, wall_ms);
+  to.setIsDrained(progress.is_drained);
+  to.setDeadlineMs(engine.table().drains().at(tracker).deadline_ms);
+  auto streams = to.initStreams(static_cast<unsigned>(progress.streams.size()));
+  for (unsigned i = 0; i < streams.size(); ++i) streams.set(i, progress.streams[i]);
+  auto jobs = to.initJobs(static_cast<unsigned>(progress.jobs.size()));
+  for (unsigned i = 0; i < jobs.size(); ++i) jobs.set(i, progress.jobs[i]);
+}
+
 }  // namespace
 
 void FillListedStatus(const Engine& engine, const Job& job, wire::JobStatus::Builder to) {
@@ -133,7 +143,11 @@ void FillTrackers(const Engine& engine, int64_t wall_ms, wire::ClusterStatusRepl
     entry.setReduceSlots(tracker.reduce_slots);
     entry.setRunning(engine.running().Count(name, TaskKind::kMap) + engine.running().Count(name, TaskKind::kReduce));
     entry.setFailures(tracker.failures);
-    entry.setSetAside(aside.contains(name));
+    const bool is_draining = engine.table().drains().contains(name);
+    entry.setSetAside(aside.contains(name) || is_draining || tracker.has_no_disk);
+    entry.setDiskProblem(tracker.disk_problem);
+    entry.setHasNoDisk(tracker.has_no_disk);
+    if (is_draining) FillDrain(engine, name, wall_ms, entry.initDrain());
   }
   to.setRunningJobs(static_cast<uint32_t>(engine.table().unfinished().size()));
 }

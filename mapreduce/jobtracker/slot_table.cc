@@ -41,7 +41,9 @@ void SlotTable::SetFree(TrackerSlots& tracker, uint32_t maps, uint32_t reduces, 
   update(with_free_[static_cast<size_t>(TaskKind::kMap)], tracker.free_maps > 0, maps > 0);
   update(with_free_[static_cast<size_t>(TaskKind::kReduce)], tracker.free_reduces > 0, reduces > 0);
   update(with_preemptible_, tracker.preemptible != ReducerRoom{}, preemptible != ReducerRoom{});
-  free_maps_ += maps - tracker.free_maps;
+  free_maps_ = free_maps_ + maps - tracker.free_maps;
+  free_reduces_ = free_reduces_ + reduces - tracker.free_reduces;
+  preemptible_slots_ = preemptible_slots_ + preemptible.slots - tracker.preemptible.slots;
   tracker.free_maps = maps;
   tracker.free_reduces = reduces;
   tracker.preemptible = preemptible;

@@ -43,10 +43,10 @@ struct TrackerSlots {
 
 class SlotTable {
  public:
-  struct ByName {
+  struct NameOrder {
     bool operator()(const TrackerSlots* a, const TrackerSlots* b) const { return a->name < b->name; }
   };
-  using Trackers = std::set<const TrackerSlots*, ByName>;
+  using Trackers = std::set<const TrackerSlots*, NameOrder>;
 
   SlotTable() = default;
   SlotTable(const SlotTable&) = delete;
@@ -61,7 +61,8 @@ class SlotTable {
   // The rack must be that of a tracker in the table.
   const Trackers& in_rack(const std::string& rack) const { return by_rack_.at(rack); }
   bool HasHost(const std::string& host) const { return hosts_.contains(host); }
-  uint32_t free_maps() const { return free_maps_; }
+  uint64_t free_slots(TaskKind kind) const { return kind == TaskKind::kMap ? free_maps_ : free_reduces_; }
+  uint64_t preemptible_slots() const { return preemptible_slots_; }
 
  private:
   // Changes the tracker's free slots, and the indexes with them.
@@ -74,7 +75,7 @@ class SlotTable {
   Trackers with_preemptible_;
   std::unordered_map<std::string, Trackers> by_rack_;
   std::unordered_multiset<std::string> hosts_;
-  uint32_t free_maps_ = 0;
+  uint64_t free_maps_ = 0, free_reduces_ = 0, preemptible_slots_ = 0;
 };
 
 }  // namespace tusk::mr::jobtracker

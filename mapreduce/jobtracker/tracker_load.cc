@@ -11,6 +11,12 @@ void TrackerLoad::Add(const AttemptLoad& attempt) {
   extra_memory_ += attempt.extra_memory;
 }
 
+void TrackerLoad::Remove(const AttemptLoad& attempt) {
+  auto& slots = attempt.is_short ? shared_slots_ : whole_slots_;
+  slots[static_cast<size_t>(attempt.kind)] -= attempt.slots;
+  extra_memory_ -= attempt.extra_memory;
+}
+
 uint32_t TrackerLoad::HeldSlots(TaskKind kind) const {
   return whole_slots_[static_cast<size_t>(kind)] + shared_slots_[static_cast<size_t>(kind)] / kShortTasksPerSlot;
 }

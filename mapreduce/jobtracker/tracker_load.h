@@ -29,6 +29,7 @@ class TrackerLoad {
   explicit TrackerLoad(const TrackerInfo& tracker) : tracker_(&tracker) {}
 
   void Add(const AttemptLoad& attempt);
+  void Remove(const AttemptLoad& attempt);
   uint32_t HeldSlots(TaskKind kind) const;
   uint32_t FreeSlots(TaskKind kind) const;
   // Returns the largest number if the tracker's memory is not known.

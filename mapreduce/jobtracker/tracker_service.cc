@@ -113,6 +113,8 @@ Task<Status> TrackerService::Heartbeat(wire::TrackerHeartbeatRequest::Reader req
   const MasterContext& context = master_.context();
   const std::string name = Str(request.getName());
   TUSK_CO_ASSIGN(const std::vector<AttemptUpdate> updates, UpdatesOf(request));
+  DiskReport disks{Str(request.getDiskProblem()), request.getHasNoDisk()};
+  TUSK_CO_ASSIGN(disks.lost_maps, Ids(request.getLostMaps()));
   const auto leadership = LeadershipFor(request.getEpoch());
   if (leadership == nullptr && !request.getKnowsStandbys()) co_return context.group.NotLeader();
   const bool is_noted = master_.standby().HearTracker(name, request.getInstance(), context.clock.Now());
@@ -126,10 +128,11 @@ Task<Status> TrackerService::Heartbeat(wire::TrackerHeartbeatRequest::Reader req
     co_return OkStatus();
   }
   const bool known = leadership->engine().Heartbeat(name, request.getInstance(), updates, context.clock.Now());
+  if (known) leadership->engine().NoteDisks(name, disks);
   // Answered only when what ended is in the journal: until then the tracker keeps, and repeats, its report.
   const bool ended =
       std::ranges::any_of(updates, [](const AttemptUpdate& update) { return update.state >= AttemptUpdate::State::kSucceeded; });
-  if (known && ended) {
+  if (known && (ended || !disks.lost_maps.empty())) {
     const Status journaled = co_await leadership->shell().PumpAndWait();
     TUSK_CO_TRY(journaled);
   } else {

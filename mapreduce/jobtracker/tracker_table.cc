@@ -43,6 +43,12 @@ void TrackerTable::Suspect(std::string_view name) {
   if (found != trackers_.end()) found->second.suspect = true;
 }
 
+void TrackerTable::SetDisks(std::string_view name, const std::string& problem, bool has_no_disk) {
+  Tracker& tracker = *by_name_.at(name);
+  tracker.disk_problem = problem;
+  tracker.has_no_disk = has_no_disk;
+}
+
 void TrackerTable::CountFailure(std::string_view name, const std::string& job, int64_t wall_ms) {
   const auto found = trackers_.find(name);
   if (found == trackers_.end()) return;

@@ -38,6 +38,9 @@ struct Tracker : TrackerInfo {
   bool suspect = false;
   TimePoint heard;
   uint32_t failures = 0;  // attempts that failed here
+  // As of its last heartbeat: which disks have failed or are full, and whether that leaves none.
+  std::string disk_problem{};
+  bool has_no_disk = false;
 };
 
 class TrackerTable {
@@ -53,6 +56,7 @@ class TrackerTable {
   // False: unknown, dead, or another instance: it must register.
   bool Heard(std::string_view name, uint64_t instance, TimePoint now);
   void Suspect(std::string_view name);
+  void SetDisks(std::string_view name, const std::string& problem, bool has_no_disk);
   void CountFailure(std::string_view name, const std::string& job, int64_t wall_ms);
   // Remembers a failure that an earlier leader saw. The tracker need not have registered yet.
   void RecallFailure(std::string_view name, const std::string& job, int64_t wall_ms);

@@ -77,6 +77,7 @@ struct JobStatus {
   inputBytes @17 :UInt64;       # of all splits of files
   queue @18 :Text;
   priority @19 :Text;
+  waiting @20 :Text;            # why it waits for slots; empty: it does not, or this is an entry of a list
 }
 
 struct TaskOutput {

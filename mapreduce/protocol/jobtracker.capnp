@@ -70,11 +70,52 @@ struct ClusterStatusReply {
     reduceSlots @6 :UInt32;
     running @7 :UInt32;
     failures @8 :UInt32;
-    setAside @9 :Bool;    # gets no tasks for a while: too many of several jobs failed there
+    setAside @9 :Bool;    # gets no tasks: too many of several jobs failed there, it is draining, or it has no usable disk
+    drain @10 :Drain;     # absent: it is in service
+    diskProblem @11 :Text;
+    hasNoDisk @12 :Bool;
+  }
+  struct Drain {
+    isDrained @0 :Bool;
+    deadlineMs @1 :Int64;
+    streams @2 :List(Text);  # that have a task there
+    jobs @3 :List(Text);     # that need map output which is there
   }
   trackers @0 :List(Tracker);
   runningJobs @1 :UInt32;
 }
+
+struct QueuesRequest {  # Durable. Only administrators may change the queues.
+  enum Action { show @0; define @1; reset @2; }
+  action @0 :Action;
+  text @1 :Text;          # as in mapreduce.queues
+}
+struct QueuesReply {
+  struct Use {
+    name @0 :Text;
+    jobs @1 :UInt32;
+    mapSlots @2 :Float64;
+    reduceSlots @3 :Float64;
+    memory @4 :UInt64;
+    waitingSlots @5 :Float64;
+  }
+  struct Queue {
+    use @0 :Use;
+    weight @1 :Float64;
+    minSlots @2 :UInt32;
+    maxSlots @3 :UInt32;  # 0: no maximum
+    users @4 :List(Use);
+  }
+  queues @0 :List(Queue);
+  isDefined @1 :Bool;     # false: they are those of mapreduce.queues
+}
+
+struct DrainRequest {  # Durable. For administrators.
+  tracker @0 :Text;
+  end @1 :Bool;           # puts it back into service
+  timeoutMs @2 :Int64 = -1;  # this default: a drain keeps its deadline, and a new one gets jobtracker.drain_timeout
+}
+struct DrainReply {}
 
 # TaskTrackers -------------------------------------------------------------------------------------------------------------------
 
@@ -119,6 +160,9 @@ struct TrackerHeartbeatRequest {
   updates @3 :List(Update);         # sent at once when an attempt ends, else with the next heartbeat
   epoch @4 :UInt64;                 # the highest that the tracker has seen
   knowsStandbys @5 :Bool;
+  diskProblem @6 :Text;             # the disks that have failed or are full
+  hasNoDisk @7 :Bool;               # it can take no task
+  lostMaps @8 :List(Job.AttemptId); # whose output was on a failed disk; repeated until answered
 }
 struct TrackerHeartbeatReply {
   epoch @0 :UInt64;

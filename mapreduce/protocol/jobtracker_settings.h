@@ -13,7 +13,10 @@ inline constexpr config::Setting<config::Bytes> kJobSnapshotBytes{
     "jobtracker.snapshot_bytes", 16ull << 20,
     "The JobTracker writes a snapshot when its log has grown by this much, and by at least the size of the last snapshot.",
     1 << 10};
+inline constexpr config::Setting<config::Millis> kDrainTimeout{
+    "jobtracker.drain_timeout", config::Millis(3'600'000),
+    "How long a draining TaskTracker waits for its tasks, and for the jobs that need its map output."};
 
-inline constexpr const config::SettingInfo* kJobTrackerSettings[] = {&kJobTrackerOwnAddress, &kJobSnapshotBytes};
+inline constexpr const config::SettingInfo* kJobTrackerSettings[] = {&kJobTrackerOwnAddress, &kJobSnapshotBytes, &kDrainTimeout};
 
 }  // namespace tusk::mr

@@ -9,6 +9,8 @@ namespace tusk::mr {
 
 // A job with this argument needs a free slot to start, but holds none. Launchers could otherwise take all slots, and wait for ever.
 inline constexpr std::string_view kLauncherArgument = "tusk.launcher";
+// The task of a job with this argument does not end by itself, and can go on elsewhere, so a drain moves it like a stream's.
+inline constexpr std::string_view kMovableArgument = "tusk.movable";
 // A launcher's task counts this if its step has failed. The job's output, which has the reason, is published, and then the job fails.
 inline constexpr const char* kFailedStepsCounter = "FAILED_STEPS";
 

@@ -21,6 +21,8 @@ inline constexpr Method<wire::ClusterStatusRequest, wire::ClusterStatusReply> kC
                                                                                              Repeat::kSafe};
 inline constexpr Method<wire::JobRecordRequest, wire::JobRecordReply> kJobRecord{106, "job_record", Repeat::kSafe};
 inline constexpr Method<wire::SetPriorityRequest, wire::SetPriorityReply> kSetPriority{107, "set_priority", Repeat::kSafe};
+inline constexpr Method<wire::QueuesRequest, wire::QueuesReply> kManageQueues{108, "queues", Repeat::kSafe};
+inline constexpr Method<wire::DrainRequest, wire::DrainReply> kDrainTracker{109, "drain", Repeat::kSafe};
 
 // JobTracker, for TaskTrackers; the last three also TaskTracker, for its tasks, which passes them on.
 inline constexpr auto kTrackerRegister =

@@ -135,7 +135,8 @@ Result<std::string> SubmitViewTask(const ClusterQueries& cluster, const std::sha
                    {"folder", view.folder},
                    {"inode", std::to_string(view.inode)},
                    {"programs", cluster.programs}};
-  for (const std::string_view flag : {mr::kLauncherArgument, mr::kNoSpeculationArgument}) job.arguments.emplace_back(flag, "1");
+  for (const std::string_view flag : {mr::kLauncherArgument, mr::kMovableArgument, mr::kNoSpeculationArgument})
+    job.arguments.emplace_back(flag, "1");
   for (const config::Config::Shown& setting : cluster.config.Show()) {
     if (std::ranges::count(kSettingsOfViewTask, cluster.config.InfoOf(setting.name)) > 0)
       job.arguments.emplace_back(setting.name, setting.value);

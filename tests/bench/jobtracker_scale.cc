@@ -1,12 +1,14 @@
 // The processor time and memory of the JobTracker's engine with simulated TaskTrackers and a simulated clock: one large job, a
-// failover, a lost rack, and a restart of everything. Entries are encoded and decoded as in the daemon; the network and the disk are
+// failover, a lost rack, a restart of everything, and many jobs of many users.
+// Entries are encoded and decoded as in the daemon; the network and the disk are
 // left out. It prints a table in Markdown for docs/performance.md.
 //
-// usage: jobtracker_scale [--nodes 1000] [--tasks-per-node 1000] [--steady-only] [--seed S]
+// usage: jobtracker_scale [--nodes 1000] [--tasks-per-node 1000] [--steady-only] [--jobs-only] [--seed S]
 #include <glog/logging.h>
 #include <malloc.h>
 
 #include <algorithm>
+#include <array>
 #include <cstdio>
 #include <ctime>
 #include <deque>
@@ -24,7 +26,7 @@ namespace {
 
 constexpr std::chrono::milliseconds kScaleHeartbeat{500};
 constexpr uint32_t kScaleSlots = 4, kScaleRacks = 10, kScaleNodesPerReducer = 10, kScaleBlocksPerFile = 8,
-                   kScaleSmallCluster = 10;
+                   kScaleSmallCluster = 10, kScaleUsers = 100;
 constexpr uint64_t kScaleBlockBytes = 128 << 20;
 constexpr size_t kScaleMaxEntryBytes = 31 << 20;
 
@@ -57,7 +59,7 @@ class SimulatedTrackers {
                                                        true, std::chrono::milliseconds(200)},
                                        table_);
     Step([this] {
-      engine_->Propose(Started{epoch_, {table_.trackers().begin(), table_.trackers().end()}});
+      engine_->Propose(table_.CarryOver(epoch_));
       engine_->Begin(clock_.Now());
     });
     for (const Node& node : nodes_) {
@@ -87,6 +89,21 @@ class SimulatedTrackers {
   void Submit(JobSpec spec) {
     id_ = engine_->NewJobId();
     Step([&] { engine_->Propose(Submitted{id_, id_, std::move(spec)}); });
+  }
+  // Submits so many jobs with these tasks in all, and returns the processor time until all have ended.
+  double RunJobs(uint32_t jobs, uint32_t maps, uint32_t reducers) {
+    std::vector<JobSpec> specs;
+    for (uint32_t i = 0; i < jobs; ++i) {
+      JobSpec& spec = specs.emplace_back(Plan(maps / jobs));
+      spec.user = "user" + std::to_string(i % kScaleUsers);
+      spec.reducers = reducers / jobs;
+      // One job would otherwise pay for the sizes of many more partitions.
+      spec.hot_partition_bytes = 0;
+    }
+    const double begin = ProcessorSeconds();
+    for (JobSpec& spec : specs) Submit(std::move(spec));
+    RunUntil([this](const Job&) { return table_.unfinished().empty(); });
+    return ProcessorSeconds() - begin;
   }
   // Returns the simulated seconds that it took.
   template <class Condition>
@@ -153,9 +170,10 @@ class SimulatedTrackers {
   }
   // A reducer ends when all maps have.
   void Finish(AttemptUpdate& update) {
+    const Job& its = *table_.Find(update.attempt.task.job);
     if (update.attempt.task.kind == TaskKind::kMap) {
-      update.output.partition_bytes = std::vector<uint64_t>(job().spec.reducers, 1000);
-    } else if (job().maps_done < job().maps.size()) {
+      if (its.spec.hot_partition_bytes != 0) update.output.partition_bytes = std::vector<uint64_t>(its.spec.reducers, 1000);
+    } else if (its.maps_done < its.maps.size()) {
       return;
     } else {
       Step([&] { engine_->CanCommit(update.attempt); });
@@ -176,6 +194,9 @@ class SimulatedTrackers {
     event();
     for (bool has_facts = true; has_facts;) {
       engine_->AssignSlots(clock_.Now(), clock_.WallMillis());
+      for (const JobWork& work : engine_->TakeWork()) {
+        if (work.kind == JobWork::Kind::kPublish) engine_->Published(work.job, OkStatus());
+      }
       std::vector<Fact> facts = engine_->TakeFacts();
       has_facts = !facts.empty();
       for (Fact& fact : facts) {
@@ -225,6 +246,17 @@ double MeasureSmallCluster(uint32_t tasks_per_node, uint32_t runs, uint64_t seed
   return processor / simulated / kScaleSmallCluster;
 }
 
+void MeasureManyJobs(uint32_t nodes, uint32_t tasks_per_node, uint64_t seed) {
+  std::array<double, 2> seconds{};
+  for (size_t i = 0; i < seconds.size(); ++i) {
+    SimulatedTrackers cluster(nodes, seed);
+    cluster.Lead();
+    seconds[i] = cluster.RunJobs(i == 0 ? 1 : nodes, nodes * tasks_per_node, nodes);
+  }
+  std::printf("| The same maps and %u reducers as one job, and as %u jobs of %u users | %.2f s and %.2f s (%.2f times) |\n",
+              nodes, nodes, std::min(nodes, kScaleUsers), seconds[0], seconds[1], seconds[1] / seconds[0]);
+}
+
 void MeasureScale(uint32_t nodes, uint32_t tasks_per_node, bool steady_only, uint64_t seed) {
   const uint32_t maps = nodes * tasks_per_node;
   std::printf("%u TaskTrackers, a job of %u maps and %u reducers, seed %llu\n\n| What | Result |\n|---|---|\n", nodes, maps,
@@ -263,7 +295,7 @@ void MeasureScale(uint32_t nodes, uint32_t tasks_per_node, bool steady_only, uin
   CHECK_EQ(cluster.job().maps_done, 0U);
   const double logged = cluster.log_bytes();
   timed("The whole job again", [&] { cluster.RunUntil([](const Job& job) { return job.phase != JobPhase::kRunning; }); });
-  CHECK(cluster.job().phase == JobPhase::kCommitting) << cluster.job().failure;
+  CHECK(cluster.job().phase == JobPhase::kSucceeded) << cluster.job().failure;
   CHECK_EQ(cluster.job().counters.at("TASKS"), maps + nodes / kScaleNodesPerReducer) << "a task counts twice, or not at all";
   std::printf("| Log for each task | %.0f bytes |\n", (cluster.log_bytes() - logged) / maps);
   std::printf("| Memory for each task | %.0f bytes |\n", cluster.StopEverything() / maps);
@@ -274,11 +306,12 @@ void MeasureScale(uint32_t nodes, uint32_t tasks_per_node, bool steady_only, uin
 
 int main(int argc, char** argv) {
   uint64_t nodes = 1000, tasks_per_node = 1000, seed = 1;
-  bool steady_only = false;
+  bool steady_only = false, jobs_only = false;
   tusk::cli::Flags line("Measures the JobTracker's engine with 10 and with many simulated TaskTrackers.", "jobtracker_scale");
   line.Add("--nodes", nodes, "TaskTrackers of the large cluster, at least 10");
   line.Add("--tasks-per-node", tasks_per_node, "Maps of the job for each TaskTracker, at least 2");
   line.Add("--steady-only", steady_only, "Stop after the first half of the maps, before any failure");
+  line.Add("--jobs-only", jobs_only, "Only compare one job with many");
   line.Add("--seed", seed, "Of the input's places and the tasks' durations");
   if (const auto code = line.Parse(argc, argv)) return *code;
   if (nodes < 10 || tasks_per_node < 2 || tasks_per_node > tusk::mr::kMaxSplits / nodes) {
@@ -286,6 +319,8 @@ int main(int argc, char** argv) {
                stderr);
     return 2;
   }
-  tusk::mr::jobtracker::MeasureScale(static_cast<uint32_t>(nodes), static_cast<uint32_t>(tasks_per_node), steady_only, seed);
+  const auto trackers = static_cast<uint32_t>(nodes), tasks = static_cast<uint32_t>(tasks_per_node);
+  if (!jobs_only) tusk::mr::jobtracker::MeasureScale(trackers, tasks, steady_only, seed);
+  if (!steady_only) tusk::mr::jobtracker::MeasureManyJobs(trackers, tasks, seed);
   return 0;
 }

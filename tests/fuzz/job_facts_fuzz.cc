@@ -100,7 +100,10 @@ JobSpec Example() {
 std::vector<std::string> Seeds() {
   std::vector<std::string> seeds;
   const AttemptId attempt{{"job_1764000000_0001", TaskKind::kMap, 3}, 1};
-  const std::vector<Fact> facts = {Started{17, {"node1", "node2"}},
+  const std::vector<Fact> facts = {Started{17, {"node1", "node2"}, {{"node2", {9, true}}}, "prod:min=1"},
+                                   DrainChanged{"node1", Drain{5}},
+                                   DrainChanged{"node1", {}},
+                                   QueuesChanged{"prod"},
                                    Submitted{"job_1764000000_0001", "token", Example()},
                                    TaskSucceeded{attempt,
                                                  "node1",

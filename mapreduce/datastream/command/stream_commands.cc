@@ -47,7 +47,7 @@ std::string Figure(const StreamFacts& facts, const char* name) {
 std::string ToJson(const StreamFacts& facts) {
   return JsonObject([&](JsonWriter& json) {
     json.Add("stream", facts.name, "state", facts.state, "job", facts.job, "folder", facts.folder);
-    json.AddUnlessEmpty("failure", facts.failure, "warning", facts.warning);
+    json.AddUnlessEmpty("failure", facts.failure, "warning", facts.warning, "waiting", facts.waiting);
     json.Add("driver", RawJson{facts.status_json.empty() ? "null" : facts.status_json});
   });
 }

@@ -10,6 +10,7 @@ namespace tusk::mr {
 namespace {
 
 constexpr std::chrono::milliseconds kLookAgain{100};
+constexpr std::chrono::seconds kPatienceWithoutSlots{2};
 
 }  // namespace
 
@@ -52,6 +53,7 @@ Result<StreamFacts> Streams::Describe(const std::string& name) {
   if (status.ok()) {
     facts.state = status->state == JobState::kSucceeded ? "STOPPED" : std::string(JobStateName(status->state));
     facts.failure = status->failure;
+    facts.waiting = status->waiting;
     if (status->finished()) return facts;
   } else {
     facts.state = "UNKNOWN";
@@ -82,7 +84,14 @@ Status Streams::Await(const std::string& job) {
 Status Streams::Stop(const StreamFacts& facts) {
   if (!facts.runs()) return FailedPrecondition("the stream " + facts.name + " does not run");
   TUSK_TRY(stream::ReplaceFile(*files_, stream::StopOrder(facts.folder), ""));
-  return Await(facts.job);
+  // A stream without slots has no task that could read the order. All that it has committed stays.
+  for (auto last_running = std::chrono::steady_clock::now();; std::this_thread::sleep_for(kLookAgain)) {
+    TUSK_ASSIGN(const JobStatus job, jobs_->GetStatus(facts.job));
+    const auto now = std::chrono::steady_clock::now();
+    if (job.finished()) return OkStatus();
+    if (job.waiting.empty() || job.running_attempts > 0) last_running = now;
+    if (now - last_running >= kPatienceWithoutSlots) TUSK_TRY(jobs_->Kill(facts.job));
+  }
 }
 
 std::string Streams::LastFailure(const std::string& job) {
@@ -104,11 +113,11 @@ stream::StallCause Streams::WhyStuck(const StreamFacts& facts) {
     return {StallCause::Kind::kRestarts,
             "the stream does not run (" + facts.state + ")" + (facts.failure.empty() ? "" : ": " + facts.failure)};
   }
+  if (!facts.waiting.empty()) return {StallCause::Kind::kTasks, facts.waiting};
   StallCause why = facts.status ? stream::WhyStuck(*facts.status) : StallCause{StallCause::Kind::kRestarts};
   const std::string last = why.kind == StallCause::Kind::kRestarts ? LastFailure(facts.job) : "";
   if (!facts.status) {
-    why.sentence =
-        "the driver of the stream does not answer: " + (last.empty() ? "it is just starting, or waits for a slot" : last);
+    why.sentence = "the driver of the stream does not answer: " + (last.empty() ? "it is just starting" : last);
   } else if (!last.empty()) {
     why.sentence += "; the last time: " + last;
   }

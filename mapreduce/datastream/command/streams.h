@@ -27,6 +27,8 @@ struct StreamFacts {
   Status unknown{};
   // Of a stream that has ended: how many records are missing from its results. It is empty if none are.
   std::string warning{};
+  // Why it waits for slots. It is empty if it has them.
+  std::string waiting{};
   bool runs() const { return state == "RUNNING" || state == "COMMITTING"; }
   bool has_failed() const { return state == "FAILED"; }
 };

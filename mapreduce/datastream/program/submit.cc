@@ -239,6 +239,9 @@ Status Submit(const Flags& flags, Arguments arguments, const SentFiles& sent, co
     std::printf("the stream %s runs as %s; see tusk stream status %s\n", flags.name.c_str(), id.c_str(), flags.name.c_str());
   }
   std::fflush(stdout);
+  if (const auto status = jobs->GetStatus(id); status.ok() && !status->waiting.empty()) {
+    std::fprintf(stderr, "warning: it has not started yet: %s\n", status->waiting.c_str());
+  }
   if (!flags.wait) return OkStatus();
   TUSK_ASSIGN(const auto end, jobs->Watch(id, nullptr));
   TUSK_TRY(files->Delete(job.output, true, dfs::Trash::kSkip).status());

@@ -78,13 +78,42 @@ TaskSucceeded Get(journal::TaskSucceeded::Reader from) {
   return fact;
 }
 
+void Put(const std::string& tracker, const Drain& from, journal::Drain::Builder to) {
+  to.setTracker(AsText(tracker));
+  to.setDeadlineMs(from.deadline_ms);
+  to.setFollowsDatanode(from.follows_datanode);
+}
+
+Drain Get(journal::Drain::Reader from) { return {from.getDeadlineMs(), from.getFollowsDatanode()}; }
+
+void Put(const std::optional<std::string>& from, journal::Queues::Builder to) {
+  to.setIsDefined(from.has_value());
+  if (from) to.setText(AsText(*from));
+}
+
+std::optional<std::string> Get(journal::Queues::Reader from) {
+  return from.getIsDefined() ? std::optional(Str(from.getText())) : std::nullopt;
+}
+
+void Put(const Started& from, journal::Started::Builder to) {
+  to.setIdentifier(from.identifier);
+  auto trackers = to.initTrackers(static_cast<unsigned>(from.trackers.size()));
+  for (unsigned i = 0; i < trackers.size(); ++i) trackers.set(i, AsText(from.trackers[i]));
+  auto drains = to.initDrains(static_cast<unsigned>(from.drains.size()));
+  unsigned next = 0;
+  for (const auto& [tracker, drain] : from.drains) Put(tracker, drain, drains[next++]);
+  Put(from.queues, to.initQueues());
+}
+
+Started Get(journal::Started::Reader from) {
+  Started fact{from.getIdentifier(), {}, {}, Get(from.getQueues())};
+  for (auto name : from.getTrackers()) fact.trackers.push_back(Str(name));
+  for (auto drain : from.getDrains()) fact.drains[Str(drain.getTracker())] = Get(drain);
+  return fact;
+}
+
 void PutFact(const Fact& fact, journal::Entry::Builder to) {
-  std::visit(Overloaded{[&](const Started& f) {
-                          auto started = to.initStarted();
-                          started.setIdentifier(f.identifier);
-                          auto trackers = started.initTrackers(static_cast<unsigned>(f.trackers.size()));
-                          for (unsigned i = 0; i < trackers.size(); ++i) trackers.set(i, AsText(f.trackers[i]));
-                        },
+  std::visit(Overloaded{[&](const Started& f) { Put(f, to.initStarted()); },
                         [&](const Submitted& f) {
                           auto submitted = to.initSubmitted();
                           submitted.setId(AsText(f.id));
@@ -124,6 +153,11 @@ void PutFact(const Fact& fact, journal::Entry::Builder to) {
                         [&](const JobForgotten& f) { to.setJobForgotten(AsText(f.job)); },
                         [&](const TrackerJoined& f) { to.setTrackerJoined(AsText(f.name)); },
                         [&](const TrackerLost& f) { to.setTrackerLost(AsText(f.name)); },
+                        [&](const DrainChanged& f) {
+                          if (f.drain) return Put(f.tracker, *f.drain, to.initDrainOrdered());
+                          to.setDrainEnded(AsText(f.tracker));
+                        },
+                        [&](const QueuesChanged& f) { Put(f.queues, to.initQueuesChanged()); },
                         [&](const PriorityChanged& f) {
                           auto changed = to.initPriorityChanged();
                           changed.setJob(AsText(f.job));
@@ -134,11 +168,7 @@ void PutFact(const Fact& fact, journal::Entry::Builder to) {
 
 Result<Fact> GetFact(journal::Entry::Reader from) {
   switch (from.which()) {
-    case journal::Entry::STARTED: {
-      Started fact{from.getStarted().getIdentifier(), {}};
-      for (auto name : from.getStarted().getTrackers()) fact.trackers.push_back(Str(name));
-      return Fact(std::move(fact));
-    }
+    case journal::Entry::STARTED: return Fact(Get(from.getStarted()));
     case journal::Entry::SUBMITTED: {
       auto f = from.getSubmitted();
       Result<JobSpec> spec = ReadSpec(f.getSpec());
@@ -168,6 +198,10 @@ Result<Fact> GetFact(journal::Entry::Reader from) {
     case journal::Entry::JOB_FORGOTTEN: return Fact(JobForgotten{Str(from.getJobForgotten())});
     case journal::Entry::TRACKER_JOINED: return Fact(TrackerJoined{Str(from.getTrackerJoined())});
     case journal::Entry::TRACKER_LOST: return Fact(TrackerLost{Str(from.getTrackerLost())});
+    case journal::Entry::DRAIN_ORDERED:
+      return Fact(DrainChanged{Str(from.getDrainOrdered().getTracker()), Get(from.getDrainOrdered())});
+    case journal::Entry::DRAIN_ENDED: return Fact(DrainChanged{Str(from.getDrainEnded()), std::nullopt});
+    case journal::Entry::QUEUES_CHANGED: return Fact(QueuesChanged{Get(from.getQueuesChanged())});
     case journal::Entry::PRIORITY_CHANGED:
       return Fact(PriorityChanged{Str(from.getPriorityChanged().getJob()), Str(from.getPriorityChanged().getPriority())});
   }

@@ -8,6 +8,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <span>
 #include <string>
@@ -20,9 +21,20 @@
 
 namespace tusk::mr::jobtracker {
 
+// An order to give a TaskTracker no more tasks, and to kill those that are left at the deadline.
+struct Drain {
+  int64_t deadline_ms = 0;
+  // The drain ends when the DataNode of the same machine is back in service.
+  bool follows_datanode = false;
+  bool operator==(const Drain&) const = default;
+};
+using Drains = std::map<std::string, Drain, std::less<>>;
+
 struct Started {
   uint64_t identifier = 0;
   std::vector<std::string> trackers;
+  Drains drains{};
+  std::optional<std::string> queues{};
 };
 struct Submitted {
   std::string id, token;
@@ -75,16 +87,23 @@ struct TrackerLost {
 struct PriorityChanged {
   std::string job, priority;
 };
+struct DrainChanged {
+  std::string tracker;
+  std::optional<Drain> drain;  // none: it is back in service
+};
+struct QueuesChanged {
+  std::optional<std::string> queues;  // as in mapreduce.queues; none: that setting applies again
+};
 
 using Fact = std::variant<Started, Submitted, TaskSucceeded, AttemptEnded, CommitGranted, OutputLost, JobKilled, JobCommitted,
-                          JobForgotten, TrackerJoined, TrackerLost, PriorityChanged>;
+                          JobForgotten, TrackerJoined, TrackerLost, PriorityChanged, DrainChanged, QueuesChanged>;
 
 struct Entry {
   int64_t time_ms = 0;
   Fact fact;
 };
 
-// Returns the id of the job that a fact is about, or nothing for the facts about trackers and terms.
+// Returns the id of the job that a fact is about, or nothing for the facts about trackers, queues and terms.
 std::string_view JobOf(const Fact& fact);
 
 std::vector<std::byte> Encode(const Entry& entry);

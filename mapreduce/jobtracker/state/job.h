@@ -122,7 +122,7 @@ struct Job {
   std::string WhyInputIsStale(const TaskId& task, uint32_t events_at_launch) const;
   // Maps of a later stage have none until the stage before is done.
   bool HasInput(const TaskId& task) const {
-    return task.kind == TaskKind::kReduce || spec.splits[task.index].stage == 0 ||
+    return task.kind == TaskKind::kReduce || stage_maps.size() == 1 || spec.splits[task.index].stage == 0 ||
            IsStageDone(spec.splits[task.index].stage - 1u);
   }
 };

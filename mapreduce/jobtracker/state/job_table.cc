@@ -100,6 +100,7 @@ std::vector<TaskId> Job::ReadersOf(size_t stage) const {
 }
 
 std::string Job::WhyInputIsStale(const TaskId& task, uint32_t events_at_launch) const {
+  if (task.kind == TaskKind::kMap && stage_maps.size() == 1) return {};
   const size_t stages_before = task.kind == TaskKind::kReduce ? stage_maps.size() : spec.splits[task.index].stage;
   if (stages_before == 0) return {};
   const OutputChange& change = stage_changes[stages_before - 1];
@@ -121,20 +122,14 @@ bool JobTable::Apply(LogIndex index, Term term, Entry&& entry) {
   return On(entry, std::move(*submitted));
 }
 
-const Job* JobTable::Find(std::string_view id) const {
-  const auto found = jobs_.find(id);
-  return found == jobs_.end() ? nullptr : &found->second;
-}
+const Job* JobTable::Find(std::string_view id) const { return jobs_.Find(id); }
 
 const Job* JobTable::FindByToken(std::string_view token) const {
   const auto found = tokens_.find(token);
   return found == tokens_.end() ? nullptr : Find(found->second);
 }
 
-Job* JobTable::Get(std::string_view id) {
-  const auto found = jobs_.find(id);
-  return found == jobs_.end() ? nullptr : &found->second;
-}
+Job* JobTable::Get(std::string_view id) { return jobs_.Find(id); }
 
 TaskState* JobTable::GetTask(Job* job, const TaskId& id) {
   if (job == nullptr) return nullptr;
@@ -188,12 +183,14 @@ void JobTable::CountFailure(const Entry& entry, Job& job, TaskState& task, const
 bool JobTable::On(const Entry&, const Started& fact) {
   identifier_ = fact.identifier;
   trackers_ = {fact.trackers.begin(), fact.trackers.end()};
+  drains_ = fact.drains;
+  queues_ = fact.queues;
   return true;
 }
 
 bool JobTable::On(const Entry& entry, Submitted fact) {
-  if (jobs_.contains(fact.id) || tokens_.contains(fact.token)) return false;
-  Job& job = jobs_[fact.id];
+  if (jobs_.Find(fact.id) != nullptr || tokens_.contains(fact.token)) return false;
+  Job& job = jobs_.FindOrAdd(fact.id);
   job.id = fact.id;
   job.token = fact.token;
   job.spec = std::move(fact.spec);
@@ -324,12 +321,23 @@ bool JobTable::On(const Entry&, const JobForgotten& fact) {
   tokens_.erase(job->token);
   by_age_.erase(job->first_index);
   forgotten_ = std::make_shared<const Job>(std::move(*job));
-  jobs_.erase(jobs_.find(fact.job));
+  jobs_.Erase(fact.job);
   return true;
 }
 
 bool JobTable::On(const Entry&, const TrackerJoined& fact) { return trackers_.insert(fact.name).second; }
 bool JobTable::On(const Entry&, const TrackerLost& fact) { return trackers_.erase(fact.name) > 0; }
+
+bool JobTable::On(const Entry&, const DrainChanged& fact) {
+  if (!fact.drain) return drains_.erase(fact.tracker) > 0;
+  drains_[fact.tracker] = *fact.drain;
+  return true;
+}
+
+bool JobTable::On(const Entry&, const QueuesChanged& fact) {
+  queues_ = fact.queues;
+  return true;
+}
 
 bool JobTable::On(const Entry&, const PriorityChanged& fact) {
   Job* job = Get(fact.job);

@@ -19,6 +19,7 @@
 #include <string_view>
 
 #include "coordination/log/log.h"
+#include "mapreduce/jobtracker/state/by_name.h"
 #include "mapreduce/jobtracker/state/entry.h"
 #include "mapreduce/jobtracker/state/job.h"
 
@@ -49,6 +50,11 @@ class JobTable {
   const std::map<uint64_t, Job*>& unfinished() const { return unfinished_; }
   const std::set<std::string>& trackers() const { return trackers_; }  // that were alive
   uint64_t identifier() const { return identifier_; }
+  const Drains& drains() const { return drains_; }
+  // Returns the queues that replace mapreduce.queues, if an operator has defined any.
+  const std::optional<std::string>& queues() const { return queues_; }
+  // Returns the fact that stands for all that the table knows besides jobs.
+  Started CarryOver(uint64_t identifier) const { return {identifier, {trackers_.begin(), trackers_.end()}, drains_, queues_}; }
 
  private:
   bool On(const Entry& entry, const Started& fact);
@@ -63,6 +69,8 @@ class JobTable {
   bool On(const Entry& entry, const TrackerJoined& fact);
   bool On(const Entry& entry, const TrackerLost& fact);
   bool On(const Entry& entry, const PriorityChanged& fact);
+  bool On(const Entry& entry, const DrainChanged& fact);
+  bool On(const Entry& entry, const QueuesChanged& fact);
 
   Job* Get(std::string_view id);
   static TaskState* GetTask(Job* job, const TaskId& id);
@@ -72,11 +80,13 @@ class JobTable {
   static void CommitWhenAllDone(Job& job);
   static void DivideHotPartitions(Job& job, std::optional<uint32_t> reduce_slots);
 
-  std::map<std::string, Job, std::less<>> jobs_;
+  ByName<Job> jobs_;
   std::map<std::string, std::string, std::less<>> tokens_;  // token to id
   std::map<uint64_t, Job*> by_age_;                         // by the index of its first entry
   std::map<uint64_t, Job*> unfinished_;
   std::set<std::string> trackers_;
+  Drains drains_;
+  std::optional<std::string> queues_;
   std::shared_ptr<const Job> forgotten_;
   uint64_t identifier_ = 0;
   LogIndex index_ = 0;  // being applied

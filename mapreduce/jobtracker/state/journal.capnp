@@ -21,6 +21,9 @@ struct Entry {
     priorityChanged @12 :PriorityChanged;
     # With reduceSlots. It is another fact, because releases up to 0.2.0 would cut other parts, and must refuse it.
     mapSucceeded @13 :TaskSucceeded;
+    drainOrdered @14 :Drain;
+    drainEnded @15 :Text;         # the TaskTracker's name
+    queuesChanged @16 :Queues;
   }
 }
 
@@ -31,7 +34,12 @@ struct Count { name @0 :Text; value @1 :Int64; }
 struct Started {                  # first entry of each term; carries over what dropped entries said
   identifier @0 :UInt64;          # middle part of the ids of jobs submitted in this term: seconds since 1970, always growing
   trackers @1 :List(Text);        # alive at the end of the term before
+  drains @2 :List(Drain);
+  queues @3 :Queues;
 }
+
+struct Drain { tracker @0 :Text; deadlineMs @1 :Int64; followsDatanode @2 :Bool; }
+struct Queues { isDefined @0 :Bool; text @1 :Text; }  # not defined: mapreduce.queues applies
 
 struct Split {
   path @0 :Text;

@@ -41,6 +41,14 @@ std::string HealthHtml(const JobListing& listing) {
     notes += Note("warn", "Set aside for an hour:",
                   " " + aside + ". Tasks of several jobs failed there: look at its disk, its memory and its log.");
   }
+  if (const std::string names = NamesHtml(listing, [](auto& one) { return !one.drain.empty(); }); !names.empty()) {
+    notes += Note("warn", "Out of service:", " " + names + ". <code>tusk job trackers</code> shows what a drain waits for.");
+  }
+  for (const ListedTracker& one : listing.trackers) {
+    if (!one.tracker.alive || one.tracker.disk_problem.empty()) continue;
+    notes +=
+        Note("warn", "A disk of " + EscapeHtml(one.tracker.name) + " is not used:", " " + EscapeHtml(one.tracker.disk_problem));
+  }
   if (listing.waiting_for_trackers) {
     notes += Note("warn", "Just started:", " jobs from before go on when their TaskTrackers have registered.");
   }
@@ -59,6 +67,11 @@ std::string TasksCell(const std::string& label, uint32_t done, uint32_t all, dou
          "</td>";
 }
 
+std::string ActivityHtml(const ListedJob& one) {
+  if (one.job.waiting.empty()) return std::to_string(one.running_attempts) + " attempts";
+  return "<span class=warn>waits</span><small class=why>" + EscapeHtml(one.job.waiting) + "</small>";
+}
+
 std::string JobsHtml(const JobListing& listing, bool running) {
   std::string rows;
   size_t count = 0;
@@ -67,8 +80,8 @@ std::string JobsHtml(const JobListing& listing, bool running) {
     if ((job.outcome == history::Outcome::kRunning) != running) continue;
     ++count;
     rows += "<tr><th scope=row><a href=\"/jobs/" + job.id + "\">" + EscapeHtml(job.name) + "</a><small>" + job.id +
-            "</small></th><td>" + (running ? std::to_string(one.running_attempts) + " attempts" : OutcomeHtml(job.outcome)) +
-            "</td>" + TasksCell("maps of " + job.id, job.maps_done, job.maps, one.map_progress) +
+            "</small></th><td>" + (running ? ActivityHtml(one) : OutcomeHtml(job.outcome)) + "</td>" +
+            TasksCell("maps of " + job.id, job.maps_done, job.maps, one.map_progress) +
             TasksCell("reduces of " + job.id, job.reduces_done, job.reduces, one.reduce_progress) + "<td>" +
             EscapeHtml(job.user) + "</td><td>" + EscapeHtml(job.queue) + "<small>" + EscapeHtml(job.priority) +
             "</small></td><td>" + http::MomentText(job.submitted_ms) + "</td><td class=n>" +
@@ -105,9 +118,10 @@ std::string TrackersHtml(const JobListing& listing) {
       return "<td class=n>" + std::to_string(running) + " of " + std::to_string(all) + "</td>";
     };
     html += "<tr><th scope=row><a href=\"" + EscapeHtml(address) + "\">" + EscapeHtml(tracker.name) + "</a></th><td>" +
-            (!tracker.alive  ? "<span class=bad>dead</span>"
-             : one.set_aside ? "<span class=warn>set aside</span>"
-                             : "<span class=good>alive</span>") +
+            (!tracker.alive       ? "<span class=bad>dead</span>"
+             : !one.drain.empty() ? "<span class=warn>" + one.drain + "</span>"
+             : one.set_aside      ? "<span class=warn>set aside</span>"
+                                  : "<span class=good>alive</span>") +
             "</td><td>" + EscapeHtml(tracker.rack) + "</td>" + slots(one.running_maps, tracker.map_slots) +
             slots(one.running_reduces, tracker.reduce_slots) + "<td class=n>" + std::to_string(tracker.failures) + "</td></tr>\n";
   }

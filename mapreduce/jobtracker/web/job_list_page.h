@@ -24,6 +24,7 @@ struct ListedTracker {
   Tracker tracker;
   uint32_t running_maps = 0, running_reduces = 0;
   bool set_aside = false;  // alive, and given nothing
+  std::string drain = {};  // "draining", "drained", or empty
 };
 struct JobListing {
   Status ready;

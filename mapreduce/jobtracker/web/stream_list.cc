@@ -35,6 +35,8 @@ std::string StreamListJson(const std::vector<ListedStream>& streams) {
           }
           if (!one.status) {
             json.Add("state", "hidden");
+          } else if (!one.job.waiting.empty()) {
+            json.Add("state", "stuck", "detail", one.job.waiting);
           } else if (!one.status->ok()) {
             json.Add("state", "silent", "detail", one.status->status().message());
           } else {

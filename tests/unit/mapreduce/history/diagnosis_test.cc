@@ -63,6 +63,16 @@ TEST(Diagnosis, NoNodeIsToBlameUnlessAnotherHasDoneBetter) {
   EXPECT_THAT(Only(record).advice, HasSubstr("tusk job logs"));
 }
 
+TEST(Diagnosis, NoNodeIsToBlameIfOneTaskRecoversElsewhereAndAnotherFailsThereToo) {
+  JobRecord record = ExampleJob();
+  const AttemptRecord failed{.outcome = Outcome::kFailed, .tracker = "node3", .message = "no such word"};
+  record.tasks[0].attempts = {failed, failed, {.outcome = Outcome::kSucceeded, .tracker = "node1"}};
+  record.tasks[1].attempts = {failed, {.outcome = Outcome::kFailed, .tracker = "node2", .message = "no such word"}};
+  std::vector<Finding> findings;
+  FindFailedAttempts(record, &findings);
+  EXPECT_THAT(findings.at(0).advice, HasSubstr("tusk job logs"));
+}
+
 TEST(Diagnosis, AMapThatEmitsOtherRecordsTheSecondTimeIsNamed) {
   JobRecord record = ExampleJob();
   record.tasks[2].attempts[0].digest = 0xabc;

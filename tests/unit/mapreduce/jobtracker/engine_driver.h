@@ -1,6 +1,7 @@
 // An Engine with a journal in memory and a simulated clock: facts become durable when Settle() is called.
 #pragma once
 
+#include <sstream>
 #include <string>
 #include <vector>
 
@@ -40,8 +41,7 @@ class EngineDriver {
     engine = std::make_unique<Engine>(Engine::Options{epoch, std::chrono::milliseconds(500), std::chrono::seconds(5), 3'600'000,
                                                       "/staging", true, locality_wait, queues},
                                       table);
-    engine->Propose(
-        Started{engine->table().identifier() + 1, {engine->table().trackers().begin(), engine->table().trackers().end()}});
+    engine->Propose(table.CarryOver(table.identifier() + 1));
     Commit(engine->TakeFacts());
     engine->Begin(clock.Now());
     Settle();
@@ -125,6 +125,27 @@ class EngineDriver {
       return true;
     });
     return launches;
+  }
+  // For the message of a test that has failed.
+  std::string Describe() const {
+    std::ostringstream text;
+    for (const Queue& queue : engine->queues())
+      text << queue.name << ":" << queue.weight << "," << queue.min_slots << "," << queue.max_slots << " ";
+    for (const auto& [name, tracker] : engine->trackers().all()) {
+      text << "\n"
+           << name << (tracker.alive ? "" : " (dead)") << (table.drains().contains(name) ? " (draining)" : "") << " has "
+           << tracker.map_slots << " slots and " << tracker.memory << " bytes:";
+      for (const AttemptId& id : engine->running().OfTracker(name)) text << " " << id.ToString();
+    }
+    for (const auto& [age, job] : table.unfinished()) {
+      const JobSpec& spec = job->spec;
+      text << "\n"
+           << job->id << (spec.endless() ? " (stream) " : " ") << spec.queue << "/" << spec.user << "/" << spec.priority << ", "
+           << spec.task_cpus << " slots and " << spec.task_memory << " bytes, maps " << job->maps_done << "/" << job->maps.size()
+           << ", reduces " << job->reduces_done << "/" << job->reduces.size() << ", killed " << job->killed_attempts << ": "
+           << engine->WhyWaiting(*job);
+    }
+    return text.str();
   }
   const Job& job(const std::string& id) const { return *engine->table().Find(id); }
 

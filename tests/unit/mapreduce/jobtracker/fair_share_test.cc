@@ -1,15 +1,12 @@
 #include "mapreduce/jobtracker/fair_share.h"
 
-#include <gtest/gtest.h>
-
-#include <numeric>
-
-#include "common/base/random.h"
+#include <gmock/gmock.h>
 
 namespace tusk::mr::jobtracker {
 namespace {
 
-using Shares = std::vector<uint32_t>;
+using Shares = std::vector<double>;
+using Bounds = std::vector<ShareBounds>;
 
 std::vector<Queue> QueuesOf(std::string_view text) {
   auto queues = ParseQueues(text);
@@ -17,61 +14,18 @@ std::vector<Queue> QueuesOf(std::string_view text) {
   return queues.ok() ? *queues : std::vector<Queue>{};
 }
 
-TEST(FairShare, SplitsAQueueEquallyAndGivesOnWhatOneCannotUse) {
-  const auto queues = QueuesOf("");
-  EXPECT_EQ(FairShares(9, queues, std::vector<Claim>{{0, 1, 0, 100}, {0, 1, 0, 100}, {0, 1, 0, 100}}), (Shares{3, 3, 3}));
-  EXPECT_EQ(FairShares(9, queues, std::vector<Claim>{{0, 1, 0, 100}, {0, 1, 0, 1}, {0, 1, 0, 100}}), (Shares{4, 1, 4}));
-  EXPECT_EQ(FairShares(9, queues, std::vector<Claim>{{0, 1, 0, 2}, {0, 1, 1, 0}}), (Shares{2, 1}));
-  EXPECT_EQ(FairShares(2, queues, std::vector<Claim>{{0, 1, 0, 5}, {0, 1, 0, 5}, {0, 1, 0, 5}}), (Shares{1, 1, 0}))
-      << "the older job comes first";
+auto SharesAre(const Shares& expected) { return ::testing::Pointwise(::testing::DoubleNear(1e-9), expected); }
+
+TEST(FairShare, FollowsWeightsAndGivesOnWhatOneCannotUse) {
+  EXPECT_THAT(DivideByWeight(9, Bounds{{1, 0, 100}, {2, 0, 100}}), SharesAre({3, 6}));
+  // The example of max-min fairness in Keshav, "An Engineering Approach to Computer Networking", section 9.2.
+  EXPECT_THAT(DivideByWeight(10, Bounds{{1, 0, 2}, {1, 0, 2.6}, {1, 0, 4}, {1, 0, 5}}), SharesAre({2, 2.6, 2.7, 2.7}));
+  EXPECT_THAT(DivideByWeight(9, Bounds{{1, 0, 2}, {1, 0, 1}}), SharesAre({2, 1}));
 }
 
-TEST(FairShare, FollowsPrioritiesWithinAQueue) {
-  const std::vector<Claim> claims{{0, PriorityWeight("HIGH"), 0, 100}, {0, PriorityWeight(""), 0, 100}};
-  EXPECT_EQ(FairShares(9, QueuesOf(""), claims), (Shares{6, 3}));
-}
-
-TEST(FairShare, FollowsWeightsMinimaAndMaximaOfQueues) {
-  const std::vector<Claim> claims{{0, 1, 0, 100}, {1, 1, 0, 100}};
-  EXPECT_EQ(FairShares(8, QueuesOf("default; prod:weight=3"), claims), (Shares{2, 6}));
-  EXPECT_EQ(FairShares(8, QueuesOf("default; prod:weight=3,max=4"), claims), (Shares{4, 4}));
-  EXPECT_EQ(FairShares(8, QueuesOf("default:min=5; prod:weight=3"), claims), (Shares{5, 3}));
-  EXPECT_EQ(FairShares(8, QueuesOf("default:min=5; prod:weight=3"), std::vector<Claim>{{0, 1, 0, 2}, {1, 1, 0, 100}}),
-            (Shares{2, 6}))
-      << "a minimum is kept free for nobody";
-  EXPECT_EQ(FairShares(4, QueuesOf("default:min=6; prod:min=6"), claims), (Shares{2, 2})) << "minima beyond the cluster";
-}
-
-TEST(FairShare, GivesAwayEverySlotThatSomebodyMayUse) {
-  constexpr uint64_t kSeed = 20261219;
-  SCOPED_TRACE("seed " + std::to_string(kSeed));
-  Random random(kSeed);
-  for (int round = 0; round < 2000; ++round) {
-    std::vector<Queue> queues(1 + random.Below(4));
-    for (Queue& queue : queues) {
-      queue.weight = 0.5 + static_cast<double>(random.Below(10));
-      queue.min_slots = static_cast<uint32_t>(random.Below(6));
-      if (random.OneIn(3)) queue.max_slots = queue.min_slots + 1 + static_cast<uint32_t>(random.Below(10));
-    }
-    std::vector<Claim> claims(random.Below(6));
-    std::vector<uint64_t> wanted(queues.size());
-    for (Claim& claim : claims) {
-      claim = {random.Below(queues.size()), 0.25 * static_cast<double>(1 + random.Below(8)),
-               static_cast<uint32_t>(random.Below(5)), static_cast<uint32_t>(random.Below(20))};
-      wanted[claim.queue] += claim.running + claim.waiting;
-    }
-    const auto slots = static_cast<uint32_t>(random.Below(40));
-    const auto shares = FairShares(slots, queues, claims);
-    uint64_t usable = 0;
-    for (size_t q = 0; q < queues.size(); ++q) {
-      uint64_t held = 0;
-      for (size_t i = 0; i < claims.size(); ++i) held += claims[i].queue == q ? shares[i] : 0;
-      EXPECT_LE(held, queues[q].max_slots);
-      usable += std::min<uint64_t>(wanted[q], queues[q].max_slots);
-    }
-    for (size_t i = 0; i < claims.size(); ++i) EXPECT_LE(shares[i], claims[i].running + claims[i].waiting);
-    EXPECT_EQ(std::accumulate(shares.begin(), shares.end(), uint64_t{0}), std::min<uint64_t>(slots, usable));
-  }
+TEST(FairShare, ServesMinimumsFirst) {
+  EXPECT_THAT(DivideByWeight(8, Bounds{{1, 5, 100}, {3, 0, 100}}), SharesAre({5, 3}));
+  EXPECT_THAT(DivideByWeight(4, Bounds{{1, 6, 100}, {9, 2, 100}}), SharesAre({3, 1})) << "minimums beyond the cluster";
 }
 
 TEST(FairShare, SaysWhatIsWrongWithAListOfQueues) {

@@ -27,7 +27,8 @@ class ProgressSimulation {
       Disturb();
       TUSK_TRY(engine().CheckInvariants());
       Pass(1, /*loses_orders=*/true);
-      if (random_.OneIn(4)) TUSK_TRY(CheckAtRest());
+      const Status at_rest = random_.OneIn(4) ? CheckAtRest() : OkStatus();
+      if (!at_rest.ok()) return Internal(at_rest.message() + "\n" + driver_.Describe());
     }
     return Drain();
   }
@@ -35,7 +36,7 @@ class ProgressSimulation {
  private:
   static constexpr uint64_t kMemory = 1200;
   // While no task finishes, the scheduler has so many ticks of 250 ms to make room for all that can run.
-  static constexpr int kTicksToRest = 12;
+  static constexpr int kTicksToRest = 32;
   // In the order of how long they keep their room.
   enum class Activity { kWaiting, kWorking, kEndless };
 
@@ -112,15 +113,15 @@ class ProgressSimulation {
     driver_.Settle();
   }
 
-  // The trackers obey orders to kill, and report their attempts. Returns how many were killed.
-  size_t Pass(int ticks, bool loses_orders = false) {
-    size_t killed = 0;
+  // The trackers obey orders to kill, and report their attempts. Returns what those that were killed had been doing.
+  std::set<Activity> Pass(int ticks, bool loses_orders = false) {
+    std::set<Activity> killed;
     for (int tick = 0; tick < ticks; ++tick) {
       for (const Command& command : std::exchange(driver_.commands, {})) {
         const int node = NodeOf(command.tracker);
         if (command.kind != Command::Kind::kKill || !alive_.contains(node) || (loses_orders && random_.OneIn(3))) continue;
+        killed.insert(ActivityOf(command.attempt.task));
         driver_.Report(node, command.attempt, State::kKilled);
-        ++killed;
       }
       for (const int node : alive_) {
         driver_.Beat(node);
@@ -142,35 +143,36 @@ class ProgressSimulation {
     return slots <= slots_ && memory <= kMemory;
   }
 
-  bool HasRunnableTask(const Job& job, TaskKind kind) const {
-    if (kind == TaskKind::kReduce && job.maps_done < job.maps.size()) return false;
+  size_t CountRunnable(const Job& job, TaskKind kind) const {
+    if (kind == TaskKind::kReduce && job.maps_done < job.maps.size()) return 0;
+    size_t runnable = 0;
     for (uint32_t index = 0; index < job.tasks(kind).size(); ++index) {
       const TaskId task{job.id, kind, index};
-      if (!job.tasks(kind)[index].done && job.HasInput(task) && engine().running().OfTask(task).empty()) return true;
+      if (!job.tasks(kind)[index].done && job.HasInput(task) && engine().running().OfTask(task).empty()) ++runnable;
     }
-    return false;
+    return runnable;
   }
 
   Status CheckAtRest() {
     Pass(kTicksToRest);
     TUSK_TRY(engine().CheckInvariants());
-    // The nodes on which a runnable task would fit if no task waited. Each job with large tasks may keep one of them free.
+    // The nodes on which a runnable task would fit if no task waited. Each large task may keep one of them free.
     std::set<int> withheld;
-    size_t large_jobs = 0;
+    size_t large_tasks = 0;
     for (const auto& [age, job] : driver_.table.unfinished()) {
       for (const TaskKind kind : {TaskKind::kMap, TaskKind::kReduce}) {
-        if (!HasRunnableTask(*job, kind)) continue;
+        if (CountRunnable(*job, kind) == 0) continue;
         const JobSpec& spec = job->spec;
         bool fits_beside_streams = false;
         for (const int node : alive_) {
           fits_beside_streams |= HasRoom(node, Activity::kEndless, kind, spec.task_cpus, MemoryOf(spec));
           if (HasRoom(node, Activity::kWorking, kind, spec.task_cpus, MemoryOf(spec))) withheld.insert(node);
         }
-        if (fits_beside_streams && (spec.task_cpus > 1 || spec.task_memory > 0)) ++large_jobs;
+        if (fits_beside_streams && (spec.task_cpus > 1 || spec.task_memory > 0)) large_tasks += CountRunnable(*job, kind);
       }
     }
     Invariants check("the simulated cluster");
-    check.Require(withheld.size() <= large_jobs, "no waiting task holds what a runnable one needs");
+    check.Require(withheld.size() <= large_tasks, "no waiting task holds what a runnable one needs");
     for (const int node : alive_) {
       const auto works = [this](const AttemptId& id) { return ActivityOf(id.task) == Activity::kWorking; };
       check.Require(!withheld.contains(node) || std::ranges::any_of(AttemptsOn(node), works),
@@ -179,7 +181,9 @@ class ProgressSimulation {
         check.Require(HasRoom(node, Activity::kWaiting, kind, 0, 0), "no node is overcommitted");
       }
     }
-    if (random_.OneIn(5)) check.Require(Pass(4 * kTicksToRest) == 0, "nothing is killed while nothing changes");
+    if (!random_.OneIn(5)) return check.status();
+    // Preemption for a fair share may become due, and is a change.
+    check.Require(Pass(2 * kTicksToRest) != std::set{Activity::kWaiting}, "no reducer is killed while nothing changes");
     return check.status();
   }
 

@@ -15,14 +15,21 @@ std::vector<TrackerSlots> ThreeNodes(uint32_t maps, uint32_t reduces) {
           {"node2", "host2", "/rack2", maps, reduces}};
 }
 
+// Serves the jobs in their order, each as far as it can be.
 std::vector<Assignment> ScheduleOn(const std::vector<TrackerSlots>& trackers, std::span<const WaitingJob> jobs) {
   SlotTable table;
   for (const TrackerSlots& tracker : trackers) table.Set(tracker);
-  return Schedule(table, jobs);
+  Round round(table);
+  for (const WaitingJob& job : jobs) {
+    size_t waiting = job.pending->size(job.kind);
+    while (round.Start(job)) --waiting;
+    if (waiting > 0) round.KeepFree(job);
+  }
+  return round.assignments();
 }
 
-WaitingJob WaitingJobOf(const PendingTasks& pending, const std::string& id = "job_1_1", uint32_t maps = 3, uint32_t done = 0) {
-  return {id, &pending, maps, done, {}};
+WaitingJob WaitingJobOf(const PendingTasks& pending, std::string_view id = "job_1_1", TaskKind kind = TaskKind::kMap) {
+  return {id, &pending, kind};
 }
 
 std::set<uint32_t> WaitingMaps(const PendingTasks& pending, const PendingTasks::HostMaps* host) {
@@ -50,6 +57,7 @@ TEST(PendingTasks, ListsWhatASetWouldAfterAnyChanges) {
       if (random.Below(4) != 0) continue;
       ASSERT_EQ(pending.size(TaskKind::kMap), expected.size());
       ASSERT_EQ(WaitingMaps(pending, nullptr), expected);
+      ASSERT_EQ(pending.on_host("all") == nullptr, expected.empty());
       ASSERT_EQ(WaitingMaps(pending, pending.on_host("all")), expected);
       std::set<uint32_t> even = expected;
       std::erase_if(even, [](uint32_t index) { return index % 2 != 0; });
@@ -177,7 +185,7 @@ TEST(Scheduler, ServesJobsInOrderAndGivesTheRestToLaterOnes) {
 TEST(Scheduler, SpreadsTasksOverTrackers) {
   PendingTasks pending;
   for (uint32_t i = 0; i < 3; ++i) pending.Add(TaskKind::kReduce, i, {}, {});
-  const std::vector<WaitingJob> jobs{WaitingJobOf(pending, "job_1_1", 0)};
+  const std::vector<WaitingJob> jobs{WaitingJobOf(pending, "job_1_1", TaskKind::kReduce)};
   std::set<std::string> used;
   for (const auto& assignment : ScheduleOn(ThreeNodes(0, 4), jobs)) used.insert(assignment.tracker);
   EXPECT_EQ(used.size(), 3u);
@@ -190,10 +198,21 @@ TEST(Scheduler, StartsReducersWhenOneInTwentyMapsIsDone) {
   EXPECT_TRUE(ReducesMayStart(20, 1));
   EXPECT_FALSE(ReducesMayStart(1000, 49));
   EXPECT_TRUE(ReducesMayStart(1000, 50));
+}
+
+TEST(Scheduler, StartsAllTasksOfAStreamOrNone) {
+  SlotTable table;
+  for (const TrackerSlots& tracker : ThreeNodes(3, 0)) table.Set(tracker);
   PendingTasks pending;
-  pending.Add(TaskKind::kReduce, 0, {}, {});
-  const std::vector<WaitingJob> jobs{WaitingJobOf(pending, "job_1_1", 100, 4)};
-  EXPECT_TRUE(ScheduleOn(ThreeNodes(1, 1), jobs).empty());
+  for (uint32_t i = 0; i < 4; ++i) pending.Add(TaskKind::kMap, i, {}, {});
+  WaitingJob stream = WaitingJobOf(pending);
+  stream.slots = 2;
+  Round round(table);
+  EXPECT_FALSE(round.StartAll(stream)) << "nine slots are free, but only three pairs";
+  EXPECT_TRUE(round.assignments().empty());
+  stream.slots = 1;
+  EXPECT_TRUE(round.StartAll(stream));
+  EXPECT_EQ(round.assignments().size(), 4u);
 }
 
 TEST(Scheduler, AvoidsTrackersOnWhichTheTaskFailedUnlessThereIsNoOther) {
@@ -233,6 +252,7 @@ TEST(Scheduler, KeepsItsRulesOnRandomClusters) {
                           static_cast<uint32_t>(random.Below(4)), static_cast<uint32_t>(random.Below(3))});
     }
     std::vector<PendingTasks> pending(random.Below(4));
+    const std::vector<std::string> ids{"job_1_0", "job_1_1", "job_1_2"};
     std::vector<WaitingJob> jobs;
     for (size_t j = 0; j < pending.size(); ++j) {
       const uint64_t maps = random.Below(8);
@@ -243,7 +263,7 @@ TEST(Scheduler, KeepsItsRulesOnRandomClusters) {
       }
       const uint64_t reduces = random.Below(4);
       for (uint64_t i = 0; i < reduces; ++i) pending[j].Add(TaskKind::kReduce, static_cast<uint32_t>(i), {}, {});
-      jobs.push_back(WaitingJobOf(pending[j], "job_1_" + std::to_string(j), static_cast<uint32_t>(maps)));
+      for (const TaskKind kind : {TaskKind::kMap, TaskKind::kReduce}) jobs.push_back(WaitingJobOf(pending[j], ids[j], kind));
     }
     std::set<TaskId> seen;
     std::map<std::string, TrackerSlots> left;
@@ -257,7 +277,7 @@ TEST(Scheduler, KeepsItsRulesOnRandomClusters) {
     }
     for (size_t j = 0; j < pending.size(); ++j) {
       for (const uint32_t index : WaitingMaps(pending[j], nullptr)) {
-        if (seen.contains({jobs[j].id, TaskKind::kMap, index})) continue;
+        if (seen.contains({ids[j], TaskKind::kMap, index})) continue;
         const auto avoid = pending[j].avoids(TaskKind::kMap, index);
         for (const auto& [name, slots] : left) {
           EXPECT_TRUE(slots.free_maps == 0 || std::find(avoid.begin(), avoid.end(), name) != avoid.end())
@@ -277,9 +297,9 @@ TEST(Scheduler, RetriesOnTheSameTrackerWhenNoOtherCanTakeTheTask) {
   trackers[0].free_maps = 1;
   trackers[1].endless_maps = 1;
   EXPECT_TRUE(ScheduleOn(trackers, jobs).empty()) << "the task on node2 will end";
-  jobs[0].may_use_avoided = {true, false};
+  jobs[0].may_use_avoided = true;
   EXPECT_EQ(ScheduleOn(trackers, jobs).at(0).tracker, "node0") << "the job has waited too long";
-  jobs[0].may_use_avoided = {};
+  jobs[0].may_use_avoided = false;
   trackers[2].endless_maps = 1;
   EXPECT_EQ(ScheduleOn(trackers, jobs).at(0).tracker, "node0") << "streams hold all other slots";
 }
