@@ -25,7 +25,8 @@ inline constexpr Setting<int64_t> kTrackerHttpPort{"mapreduce.tasktracker_http_p
                                                    "Port of a TaskTracker's pages; 0 takes a free one.", 0, 65535};
 inline constexpr Setting<int64_t> kShufflePort{"mapreduce.shuffle_port", 13562,
                                                "Port that serves map output; 0 takes a free one.", 0, 65535};
-inline constexpr Setting<std::string> kTrackerDir{"mapreduce.tasktracker_dir", "", "Folder of this TaskTracker's job files."};
+inline constexpr Setting<std::string> kTrackerDir{
+    "mapreduce.tasktracker_dir", "", "Directories of this TaskTracker's job files, one on each disk, separated by commas."};
 inline constexpr Setting<int64_t> kMapSlots{"mapreduce.map_slots", 1, "Map tasks one TaskTracker runs at a time.", 1, 1024};
 inline constexpr Setting<int64_t> kReduceSlots{"mapreduce.reduce_slots", 1, "Reduce tasks one TaskTracker runs at a time.", 1,
                                                1024};

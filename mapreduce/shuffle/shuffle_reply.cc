@@ -77,7 +77,7 @@ Status ShuffleReply::CheckJobOwner(const std::string& job) const {
 
 Status ShuffleReply::OpenFile(const std::string& path) {
   if (file_ != nullptr && file_->path() == path) return OkStatus();
-  TUSK_ASSIGN(TaskFileOpener::Opened opened, context_.options.directory.empty() ? OpenTrusted(path) : opener_.Open(path));
+  TUSK_ASSIGN(TaskFileOpener::Opened opened, context_.options.directories.empty() ? OpenTrusted(path) : opener_.Open(path));
   file_ = std::move(opened.file);
   file_bytes_ = opened.bytes;
   return OkStatus();

@@ -60,7 +60,7 @@ class ShuffleReply {
 
   ShuffleContext& context_;
   NonblockingSocket& socket_;
-  TaskFileOpener opener_{context_.options.directory};
+  TaskFileOpener opener_{context_.options.directories};
   // It goes out before the ranges. First it has the message and the small segments, and later pieces of files for encryption.
   std::vector<char> buffer_;
   size_t buffer_sent_ = 0;

@@ -12,6 +12,7 @@
 #include <functional>
 #include <memory>
 #include <string>
+#include <vector>
 
 #include "common/base/result.h"
 #include "common/net/socket.h"
@@ -30,8 +31,8 @@ class ShuffleServer {
     size_t threads = 32;
     // Beyond this number, idle connections are closed, and their reducers connect again. 0: two thirds of the limit of open files.
     size_t max_connections = 0;
-    // Tasks can write below this directory, so links in it are not followed. Empty: the paths of `locate` are trusted.
-    std::string directory;
+    // Tasks can write below these directories, so links in them are not followed. Empty: the paths of `locate` are trusted.
+    std::vector<std::string> directories;
     // The user of a job, who alone gets its output on a secured cluster. Empty: the job is unknown.
     std::function<std::string(const std::string& job)> owner_of;
   };

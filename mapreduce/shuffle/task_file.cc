@@ -6,7 +6,9 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
+#include <utility>
 
 #include "common/base/try.h"
 #include "common/storage/descriptor_file.h"
@@ -38,11 +40,13 @@ net::Descriptor OpenWithoutLinks(int directory, const std::string& relative) {
 }  // namespace
 
 Result<TaskFileOpener::Opened> TaskFileOpener::Open(const std::string& path) {
-  const size_t begin = path.find_first_not_of('/', path_.size());
-  if (!path.starts_with(path_) || begin == path_.size() || begin == std::string::npos) {
-    return InvalidArgument(path + " is not in " + path_);
-  }
-  if (!directory_.valid()) directory_ = net::Descriptor(::open(path_.c_str(), O_PATH | O_DIRECTORY | O_CLOEXEC));
+  const auto trusted = std::ranges::find_if(trusted_, [&path](const std::string& one) {
+    return path.starts_with(one) && path.size() > one.size() && path[one.size()] == '/';
+  });
+  const size_t begin = trusted == trusted_.end() ? std::string::npos : path.find_first_not_of('/', trusted->size());
+  if (begin == std::string::npos) return InvalidArgument(path + " is not in a directory of this TaskTracker");
+  const bool is_same = std::exchange(opened_, &*trusted) == &*trusted;
+  if (!is_same || !directory_.valid()) directory_ = net::Descriptor(::open(trusted->c_str(), O_PATH | O_DIRECTORY | O_CLOEXEC));
   if (!directory_.valid()) return FromErrno(errno, "cannot open " + path);
   net::Descriptor descriptor = OpenWithoutLinks(directory_.fd(), path.substr(begin));
   struct stat facts {};

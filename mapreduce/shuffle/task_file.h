@@ -5,8 +5,8 @@
 #pragma once
 
 #include <memory>
+#include <span>
 #include <string>
-#include <utility>
 
 #include "common/net/local_socket.h"
 #include "common/storage/disk.h"
@@ -20,15 +20,18 @@ class TaskFileOpener {
     uint64_t bytes = 0;
   };
 
-  explicit TaskFileOpener(std::string trusted_directory) : path_(std::move(trusted_directory)) {}
+  // The directories have no slash at their end, and outlive the opener.
+  explicit TaskFileOpener(std::span<const std::string> trusted_directories) : trusted_(trusted_directories) {}
 
-  // Opens `path` for reading. Follows no link below the trusted directory, and accepts only a regular file there.
+  // Opens `path` for reading. Follows no link below a trusted directory, and accepts only a regular file there.
   Result<Opened> Open(const std::string& path);
   // Gives back the descriptor of the directory, until the next Open.
   void Close() { directory_ = net::Descriptor(); }
 
  private:
-  const std::string path_;
+  const std::span<const std::string> trusted_;
+  // The one of them that `directory_` is.
+  const std::string* opened_ = nullptr;
   net::Descriptor directory_;
 };
 

@@ -1,5 +1,8 @@
 #include "mapreduce/tasktracker/attempt_table.h"
 
+#include <algorithm>
+#include <iterator>
+
 #include "common/base/units.h"
 
 namespace tusk::mr::tasktracker {
@@ -109,7 +112,20 @@ std::vector<AttemptId> AttemptTable::Expire(TimePoint now, Duration default_limi
   return expired;
 }
 
+void AttemptTable::LoseOutput(const AttemptId& id) {
+  const auto found = attempts_.find(id);
+  if (found == attempts_.end() || id.task.kind != TaskKind::kMap || found->second.state != AttemptState::kDone) return;
+  if (!std::exchange(found->second.is_output_lost, true)) lost_.insert(id);
+}
+
+std::vector<AttemptId> AttemptTable::UnreportedLosses() const {
+  std::vector<AttemptId> ids;
+  std::ranges::set_difference(lost_, open_, std::back_inserter(ids));
+  return ids;
+}
+
 void AttemptTable::ForgetJob(std::string_view job) {
+  std::erase_if(lost_, [job](const AttemptId& id) { return id.task.job == job; });
   timeouts_.erase(std::string(job));
   std::erase_if(attempts_, [job](const auto& entry) { return entry.first.task.job == job; });
   std::erase_if(open_, [job](const AttemptId& id) { return id.task.job == job; });
@@ -126,7 +142,7 @@ std::vector<AttemptId> AttemptTable::Unacknowledged() const { return {open_.begi
 std::vector<AttemptId> AttemptTable::FinishedMaps() const {
   std::vector<AttemptId> ids;
   for (const auto& [id, attempt] : attempts_) {
-    if (id.task.kind == TaskKind::kMap && attempt.state == AttemptState::kDone) ids.push_back(id);
+    if (id.task.kind == TaskKind::kMap && attempt.state == AttemptState::kDone && !attempt.is_output_lost) ids.push_back(id);
   }
   return ids;
 }

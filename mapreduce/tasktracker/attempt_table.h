@@ -41,6 +41,7 @@ struct Attempt {
   AttemptState state = AttemptState::kLaunching;
   bool commit_pending = false;
   bool commit_refused = false;
+  bool is_output_lost = false;
   float progress = 0;
   Counters counters;
   Output output;
@@ -69,12 +70,17 @@ class AttemptTable {
   std::vector<AttemptId> Expire(TimePoint now, Duration default_limit);
   // The attempts of this job get their own limit instead of the one given to Expire.
   void SetTimeout(const std::string& job, Duration limit) { timeouts_[job] = limit; }
+  // The disk with the output of this map has failed. It does nothing unless the attempt is a finished map.
+  void LoseOutput(const AttemptId& id);
   void ForgetJob(std::string_view job);
 
   const Attempt* Find(const AttemptId& id) const;
   std::vector<AttemptId> All() const;
   std::vector<AttemptId> Unacknowledged() const;  // run, or their end is not yet known to the JobTracker
   std::vector<AttemptId> FinishedMaps() const;
+  // Returns the maps whose success the JobTracker knows, but not the loss of their output.
+  std::vector<AttemptId> UnreportedLosses() const;
+  void AcknowledgeLoss(const AttemptId& id) { lost_.erase(id); }
   std::vector<std::string> Jobs() const;
   void Acknowledge(const AttemptId& id);
   size_t CountRunning() const;
@@ -84,6 +90,7 @@ class AttemptTable {
   std::map<AttemptId, Attempt> attempts_;
   std::map<std::string, Duration> timeouts_;
   std::set<AttemptId> open_;  // not acknowledged, so also all that run: few, however many tasks a job has had here
+  std::set<AttemptId> lost_;
 };
 
 }  // namespace tusk::mr::tasktracker

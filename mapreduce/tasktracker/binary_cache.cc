@@ -53,6 +53,12 @@ Status BinaryCache::With(dfs::FileSystem& fs, const std::string& dfs_path, const
   return use(path);
 }
 
+void BinaryCache::Clear() {
+  const std::lock_guard lock(mutex_);
+  recent_.clear();
+  bytes_ = 0;
+}
+
 Result<uint64_t> BinaryCache::Download(dfs::FileSystem& fs, const std::string& dfs_path, const std::string& digest,
                                        const std::string& to) const {
   TUSK_ASSIGN(auto in, fs.Open(dfs_path));

@@ -13,6 +13,23 @@ namespace {
 constexpr std::string_view kEpochFileHeader = "tusk-epoch 1\n";
 constexpr size_t kEpochDigits = 20;
 constexpr uint64_t kMaxEpochFileBytes = 4096;
+constexpr std::string_view kEpochFileName = "epoch";
+
+Status StoreEpoch(storage::Disk& disk, const std::string& path, const std::string& text) {
+  if (disk.Stat(path).status().code() == Code::kNotFound) return storage::WriteFileAtomically(disk, path, text);
+  TUSK_ASSIGN(const auto file, disk.Open(path, storage::OpenMode::kReadWrite));
+  TUSK_TRY(file->WriteAt(0, std::as_bytes(std::span(text))));
+  return file->Sync();
+}
+
+Status StoreEpochOnAny(storage::Disk& disk, const std::vector<std::string>& directories, uint64_t epoch) {
+  Status best = IoError("all directories of mapreduce.tasktracker_dir have failed");
+  for (const std::string& directory : directories) {
+    const Status stored = StoreEpoch(disk, storage::JoinPath(directory, kEpochFileName), EpochFileText(epoch));
+    if (!best.ok()) best = stored;
+  }
+  return best;
+}
 
 }  // namespace
 
@@ -29,18 +46,22 @@ Result<uint64_t> ParseEpochFile(std::string_view text) {
   return epoch;
 }
 
-EpochFence::EpochFence(std::unique_ptr<storage::File> file, uint64_t epoch, std::function<void()> raised)
-    : file_(std::move(file)), raised_(std::move(raised)), highest_(epoch), durable_(epoch) {}
+EpochFence::EpochFence(storage::Disk& disk, Directories directories, uint64_t epoch, std::function<void()> raised)
+    : disk_(disk), directories_(std::move(directories)), raised_(std::move(raised)), highest_(epoch), durable_(epoch) {}
 
-Result<std::unique_ptr<EpochFence>> EpochFence::Open(storage::Disk& disk, const std::string& path, std::function<void()> raised) {
-  if (disk.Stat(path).status().code() == Code::kNotFound) TUSK_TRY(storage::WriteFileAtomically(disk, path, EpochFileText(0)));
-  TUSK_ASSIGN(const std::string text, storage::ReadFile(disk, path, kMaxEpochFileBytes));
-  const Result<uint64_t> epoch = ParseEpochFile(text);
-  if (!epoch.ok()) return Corruption(path + " is damaged: " + epoch.status().message() + "; delete it, and start again");
-  TUSK_ASSIGN(auto file, disk.Open(path, storage::OpenMode::kReadWrite));
+Result<std::unique_ptr<EpochFence>> EpochFence::Open(storage::Disk& disk, Directories directories, std::function<void()> raised) {
+  uint64_t highest = 0;
+  for (const std::string& directory : directories()) {
+    const std::string path = storage::JoinPath(directory, kEpochFileName);
+    if (disk.Stat(path).status().code() == Code::kNotFound) continue;
+    TUSK_ASSIGN(const std::string text, storage::ReadFile(disk, path, kMaxEpochFileBytes));
+    const Result<uint64_t> epoch = ParseEpochFile(text);
+    if (!epoch.ok()) return Corruption(path + " is damaged: " + epoch.status().message() + "; delete it, and start again");
+    highest = std::max(highest, *epoch);
+  }
   // The last process may have ended between its write and its sync.
-  TUSK_TRY(file->Sync());
-  return std::unique_ptr<EpochFence>(new EpochFence(std::move(file), *epoch, std::move(raised)));
+  TUSK_TRY(StoreEpochOnAny(disk, directories(), highest));
+  return std::unique_ptr<EpochFence>(new EpochFence(disk, std::move(directories), highest, std::move(raised)));
 }
 
 Status EpochFence::CheckCurrent(uint64_t epoch) {
@@ -59,11 +80,8 @@ Task<Status> EpochFence::Obey(uint64_t epoch) {
   }
   if (epoch <= durable_) co_return OkStatus();
   // Writes are queued in the order of their epochs, because only the highest gets here.
-  const Status saved = co_await writer_.Run([this, epoch]() -> Status {
-    const std::string text = EpochFileText(epoch);
-    TUSK_TRY(file_->WriteAt(0, std::as_bytes(std::span(text))));
-    return file_->Sync();
-  });
+  const std::vector<std::string> directories = directories_();
+  const Status saved = co_await writer_.Run([this, &directories, epoch] { return StoreEpochOnAny(disk_, directories, epoch); });
   TUSK_CO_TRY(saved.WithContext("cannot store the JobTracker's epoch"));
   durable_ = std::max(durable_, epoch);
   co_return CheckCurrent(epoch);

@@ -6,7 +6,7 @@ namespace tusk::mr::tasktracker {
 
 void IdleHosts::Add(std::string key, std::shared_ptr<TaskHost> host, TimePoint now) {
   TaskHost::Listener listener;
-  listener.started = [](const AttemptId&) {};
+  listener.started = [](const AttemptId&, pid_t) {};
   listener.exited = [](const AttemptId&, const std::string&) {};
   listener.ended = [this](const std::string&) {
     std::erase_if(entries_, [](const Entry& entry) { return entry.host->ended(); });

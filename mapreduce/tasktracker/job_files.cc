@@ -3,12 +3,14 @@
 #include <fcntl.h>
 #include <glog/logging.h>
 #include <sys/file.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <cerrno>
 #include <filesystem>
 #include <fstream>
+#include <vector>
 
 #include "common/base/try.h"
 
@@ -45,6 +47,31 @@ Status RemoveTree(const std::string& path) {
   return FromError(error, "cannot delete " + path);
 }
 
+// A failing disk may end the list early. What is left out is deleted with its parent.
+std::vector<std::string> NamesIn(const std::string& path) {
+  std::vector<std::string> names;
+  std::error_code error;
+  for (fs::directory_iterator entry(path, error), end; !error && entry != end; entry.increment(error)) {
+    names.push_back(entry->path().filename());
+  }
+  return names;
+}
+
+uint64_t DiskBytesOfTree(const std::string& path) {
+  constexpr uint64_t kStatBlockBytes = 512;
+  uint64_t bytes = 0;
+  for (std::vector<std::string> left{path}; !left.empty();) {
+    const std::string next = std::move(left.back());
+    left.pop_back();
+    struct stat info {};
+    if (::lstat(next.c_str(), &info) != 0) continue;
+    bytes += static_cast<uint64_t>(info.st_blocks) * kStatBlockBytes;
+    if (!S_ISDIR(info.st_mode)) continue;
+    for (const std::string& name : NamesIn(next)) left.push_back(storage::JoinPath(next, name));
+  }
+  return bytes;
+}
+
 Status ReplaceWithLink(const std::string& target, const std::string& link) {
   std::error_code error;
   fs::remove(link, error);
@@ -62,26 +89,47 @@ Status Write(const std::string& path, std::string_view bytes) {
 }  // namespace
 
 Result<std::unique_ptr<JobFiles>> JobFiles::Open(const std::string& root, uint64_t recycled_bytes, uint64_t log_bytes) {
-  TUSK_TRY(MakeFolder(root));
-  const std::string lock = root + "/lock";
-  const int fd = ::open(lock.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0644);
-  if (fd < 0) return FromErrno(errno, "cannot open " + lock);
-  std::unique_ptr<JobFiles> files(new JobFiles(root, fd, recycled_bytes, log_bytes));
-  if (::flock(fd, LOCK_EX | LOCK_NB) != 0) {
-    return AlreadyExists("another TaskTracker uses the folder " + root + "; stop it or set mapreduce.tasktracker_dir");
-  }
-  std::error_code none;
-  for (const auto& job : fs::directory_iterator(root + "/jobs", none)) {
-    if (IsJobId(job.path().filename().string())) TUSK_TRY(files->ForgetJob(job.path().filename().string()));
-  }
-  TUSK_TRY(RemoveTree(root + "/jobs"));
-  TUSK_TRY(RemoveTree(root + "/cache"));
-  TUSK_TRY(RemoveTree(root + "/spare"));
-  for (const char* folder : {"/jobs", "/cache/sent", "/logs", "/spare"}) TUSK_TRY(MakeFolder(root + folder));
+  auto files = std::make_unique<JobFiles>(root, recycled_bytes, log_bytes);
+  TUSK_TRY(files->Reset());
   return files;
 }
 
-JobFiles::~JobFiles() { ::close(lock_fd_); }
+Status JobFiles::Reset() {
+  TUSK_TRY(MakeFolder(root_));
+  const std::string lock = root_ + "/lock";
+  lock_ = net::Descriptor();
+  lock_ = net::Descriptor(::open(lock.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0644));
+  if (!lock_.valid()) return FromErrno(errno, "cannot open " + lock);
+  if (::flock(lock_.fd(), LOCK_EX | LOCK_NB) != 0) {
+    return AlreadyExists("another TaskTracker uses the folder " + root_ + "; stop it or set mapreduce.tasktracker_dir");
+  }
+  for (const std::string& job : NamesIn(root_ + "/jobs")) {
+    if (IsJobId(job)) TUSK_TRY(ForgetJob(job));
+  }
+  for (const char* folder : {"/jobs", "/cache", "/spare"}) TUSK_TRY(RemoveTree(root_ + folder));
+  for (const char* folder : {"/jobs", "/cache/sent", "/logs", "/spare"}) TUSK_TRY(MakeFolder(root_ + folder));
+  return OkStatus();
+}
+
+uint64_t JobFiles::MeasureAttempt(const AttemptId& id) const {
+  const std::string job = JobFolder(id.task.job);
+  return DiskBytesOfTree(AttemptFolder(id)) + DiskBytesOfTree(job + "/attempts/tmp") + DiskBytesOfTree(job + "/tmp");
+}
+
+// Another task of the job could put a link in the directory's place at any moment, so it is opened only once.
+void JobFiles::DiscardAttempt(const AttemptId& id) const {
+  const net::Descriptor folder(::open(AttemptFolder(id).c_str(), O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC));
+  if (!folder.valid()) return;
+  const std::string opened = "/proc/self/fd/" + std::to_string(folder.fd()) + "/";
+  std::error_code deleted_with_job;
+  for (const std::string& name : NamesIn(opened)) {
+    if (name != "stdout" && name != "stderr") fs::remove_all(opened + name, deleted_with_job);
+  }
+}
+
+void JobFiles::DropSpares() const {
+  for (const std::string& name : NamesIn(root_ + "/spare")) ::unlink((root_ + "/spare/" + name).c_str());
+}
 
 Status JobFiles::PrepareJob(const std::string& job, const std::string& binary, std::string_view spec) const {
   const std::string folder = JobFolder(job);
@@ -120,11 +168,11 @@ Status JobFiles::ForgetJob(const std::string& job) {
     const std::lock_guard lock(mutex_);
     std::erase_if(packed_, [&job](const auto& entry) { return entry.first.task.job == job; });
   }
-  for (const auto& pack : fs::directory_iterator(folder + "/packs", error)) (void)spares_.GiveBack(pack.path().string());
-  for (const auto& entry : fs::directory_iterator(folder + "/attempts", error)) {
-    const std::string output = entry.path().string() + "/" + std::string(kSegmentFile);
+  for (const std::string& pack : NamesIn(folder + "/packs")) (void)spares_.GiveBack(storage::JoinPath(folder + "/packs", pack));
+  for (const std::string& name : NamesIn(folder + "/attempts")) {
+    const fs::path attempt = fs::path(folder) / "attempts" / name, output = attempt / kSegmentFile;
     // A task may have made a link to the directory of another job. What fails here is deleted below.
-    if (!entry.is_symlink(error) && fs::exists(output, error)) (void)spares_.GiveBack(output);
+    if (!fs::is_symlink(attempt, error) && fs::exists(output, error)) (void)spares_.GiveBack(output);
   }
   logs_.Keep(job, log_bytes_);
   return RemoveTree(folder);

@@ -1,5 +1,6 @@
-// The TaskTracker's folder:
+// One of the TaskTracker's directories. Each disk has one, with all of this:
 //
+//   epoch                            see epoch_fence.h
 //   lock                             held while the process lives
 //   cache/<key>                      job binaries, see binary_cache.h
 //   cache/sent/<key>                 side files and shared libraries of jobs, in the same way
@@ -29,6 +30,7 @@
 #include <utility>
 
 #include "common/base/result.h"
+#include "common/net/local_socket.h"
 #include "mapreduce/protocol/ids.h"
 #include "mapreduce/protocol/sent_file.h"
 #include "mapreduce/shuffle/segment.h"
@@ -42,8 +44,14 @@ class JobFiles {
   // kAlreadyExists: another TaskTracker uses the folder.
   static Result<std::unique_ptr<JobFiles>> Open(const std::string& root, uint64_t recycled_bytes = 0,
                                                 uint64_t log_bytes = UINT64_MAX);
-  ~JobFiles();
+  // The directory cannot be used before Reset.
+  JobFiles(const std::string& root, uint64_t recycled_bytes, uint64_t log_bytes)
+      : root_(root), spares_(storage::Disk::Posix(), root + "/spare", recycled_bytes), logs_(root), log_bytes_(log_bytes) {}
   JobFiles(const JobFiles&) = delete;
+
+  // Makes and locks the directory, and empties it as a start does. No task may be using it.
+  Status Reset();
+  const std::string& root() const { return root_; }
 
   std::string cache() const { return root_ + "/cache"; }
   std::string sent_cache() const { return root_ + "/cache/sent"; }
@@ -59,19 +67,18 @@ class JobFiles {
   OutputPlace PlaceOf(const AttemptId& id) const;
   // Logs that are not empty move to logs/, everything else of the job is deleted.
   Status ForgetJob(const std::string& job);
+  // Returns the disk space of an attempt's directory, and of the temporary directories that it shares with its job.
+  uint64_t MeasureAttempt(const AttemptId& id) const;
+  // Deletes all that an attempt has left but its logs.
+  void DiscardAttempt(const AttemptId& id) const;
+  void DropSpares() const;
   const TaskLogs& logs() const { return logs_; }
   // The size to which each log is limited.
   uint64_t log_bytes() const { return log_bytes_; }
 
  private:
-  JobFiles(const std::string& root, int lock_fd, uint64_t recycled_bytes, uint64_t log_bytes)
-      : root_(root),
-        lock_fd_(lock_fd),
-        spares_(storage::Disk::Posix(), root + "/spare", recycled_bytes),
-        logs_(root),
-        log_bytes_(log_bytes) {}
   const std::string root_;
-  const int lock_fd_;
+  net::Descriptor lock_;
   const SpareFiles spares_;
   const TaskLogs logs_;
   const uint64_t log_bytes_;

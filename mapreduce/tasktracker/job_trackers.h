@@ -19,7 +19,7 @@ class JobTrackers {
  public:
   JobTrackers(std::vector<net::Endpoint> configured, TaskGroup& tasks, rpc::Client& client);
 
-  // Begins to report. The context's functions but `forget` are set here.
+  // Begins to report. The context's functions but `forget` and `disks` are set here.
   void Start(Reporter::Context context);
   // Begins no further report.
   void Stop();

@@ -12,7 +12,7 @@ constexpr size_t kMaxLogAnswerBytes = 4 << 20;
 
 }  // namespace
 
-http::Response ServeTaskLog(const TaskLogs& logs, JobAccess& access, const http::Request& request) {
+http::Response ServeTaskLog(std::span<const TaskLogs* const> disks, JobAccess& access, const http::Request& request) {
   const std::string rest = request.path.substr(std::min(request.path.size(), std::string_view("/logs/").size()));
   const size_t slash = rest.find('/');
   if (slash == std::string::npos) return http::Response::Error(404, "write /logs/ATTEMPT/stderr or /logs/ATTEMPT/stdout");
@@ -25,12 +25,21 @@ http::Response ServeTaskLog(const TaskLogs& logs, JobAccess& access, const http:
     }
   }
   const std::string id = rest.substr(0, slash);
-  auto piece = logs.Read(id, rest.substr(slash + 1), kMaxLogAnswerBytes, from);
+  std::optional<LogPiece> piece;
+  std::string owner;
+  // A job has a host on each disk that it uses. The first that has printed something is shown.
+  for (const TaskLogs* logs : disks) {
+    std::optional<LogPiece> found = logs->Read(id, rest.substr(slash + 1), kMaxLogAnswerBytes, from);
+    if (!found) continue;
+    piece = std::move(found);
+    owner = logs->OwnerOf(id);
+    if (!piece->text.empty()) break;
+  }
   // Only logs that are not empty are kept after their job, so a missing one may also mean that nothing was printed.
   if (!piece) {
     return http::Response::Error(404, "there is no log " + rest + " here: nothing was printed, or it was deleted by age");
   }
-  const Status allowed = access.Check(request.user, logs.OwnerOf(id), "read the log of " + id);
+  const Status allowed = access.Check(request.user, owner, "read the log of " + id);
   if (!allowed.ok()) return PageRefusal(allowed);
   const std::string notice =
       std::to_string(piece->dropped) + " bytes at the start of this log were dropped (tasktracker.log_bytes)";

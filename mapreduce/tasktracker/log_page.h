@@ -5,12 +5,14 @@
 // Thread: any; blocks.
 #pragma once
 
+#include <span>
+
 #include "common/http/http_server.h"
 #include "mapreduce/client/job_access.h"
 #include "mapreduce/tasktracker/task_logs.h"
 
 namespace tusk::mr::tasktracker {
 
-http::Response ServeTaskLog(const TaskLogs& logs, JobAccess& access, const http::Request& request);
+http::Response ServeTaskLog(std::span<const TaskLogs* const> disks, JobAccess& access, const http::Request& request);
 
 }  // namespace tusk::mr::tasktracker

@@ -103,7 +103,12 @@ Task<Status> Reporter::Heartbeat() {
   for (const AttemptId& id : reported) {
     if (HasEnded(table.Find(id)->state)) ended.push_back(id);
   }
-  const auto fill = [this, &table, &reported](auto request) {
+  const std::vector<AttemptId> lost = reported_to != 0 ? table.UnreportedLosses() : std::vector<AttemptId>();
+  const auto fill = [this, &table, &reported, &lost](auto request) {
+    const DiskHealth disks = context_.disks();
+    request.setDiskProblem(disks.problem);
+    request.setHasNoDisk(disks.has_no_disk);
+    FillIds(lost, request.initLostMaps(static_cast<unsigned>(lost.size())));
     request.setName(context_.identity.name);
     request.setInstance(context_.identity.instance);
     request.setSequence(++sequence_);
@@ -120,6 +125,7 @@ Task<Status> Reporter::Heartbeat() {
   if (leads ? epoch >= context_.fence.highest() : !context_.has_leader()) LearnMasters(**reply);
   if (leads && is_known && reported_to != 0 && reported_to == epoch) {
     for (const AttemptId& id : ended) table.Acknowledge(id);
+    for (const AttemptId& id : lost) table.AcknowledgeLoss(id);
     co_return OkStatus();
   }
   registered_epoch_ = 0;

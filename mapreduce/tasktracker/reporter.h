@@ -20,6 +20,12 @@
 
 namespace tusk::mr::tasktracker {
 
+struct DiskHealth {
+  // It names the disks that have failed or are full.
+  std::string problem{};
+  bool has_no_disk = false;
+};
+
 class Reporter {
  public:
   struct Identity {
@@ -39,6 +45,7 @@ class Reporter {
     AttemptTable& table;
     EpochFence& fence;
     std::function<void(const std::string& job)> forget = {};
+    std::function<DiskHealth()> disks = {};
     std::function<void(const std::vector<net::Endpoint>& members)> learn_masters = {};
     std::function<void(const net::Endpoint& leader)> found_leader = {};
     std::function<bool()> has_leader = {};

@@ -21,6 +21,7 @@ constexpr size_t kCachedSentFiles = 256;
 struct FetchedJob {
   std::string user, binary, digest, spec;  // spec: a flat message
   std::vector<std::pair<std::string, std::string>> arguments;
+  uint64_t task_memory = 0;
 };
 
 FetchedJob Flatten(wire::JobSpec::Reader spec) {
@@ -30,8 +31,9 @@ FetchedJob Flatten(wire::JobSpec::Reader spec) {
   const auto bytes = words.asBytes();
   std::vector<std::pair<std::string, std::string>> arguments;
   for (const auto argument : spec.getArguments()) arguments.emplace_back(argument.getKey().cStr(), argument.getValue().cStr());
-  return {spec.getUser().cStr(), spec.getBinary().cStr(), spec.getBinaryDigest().cStr(),
-          std::string(reinterpret_cast<const char*>(bytes.begin()), bytes.size()), std::move(arguments)};
+  return {spec.getUser().cStr(),         spec.getBinary().cStr(),
+          spec.getBinaryDigest().cStr(), std::string(reinterpret_cast<const char*>(bytes.begin()), bytes.size()),
+          std::move(arguments),          spec.getTaskMemory()};
 }
 
 }  // namespace
@@ -61,7 +63,7 @@ Task<void> Runner::LaunchOne(AttemptId id) {
   const Status status = co_await PrepareAndSend(run, id);
   --run->users;
   run->changed.NotifyAll();
-  if (!status.ok() && table_.Fail(id, status.message())) news_();
+  if (!status.ok()) options_.fail(id, status.message());
 }
 
 Task<Status> Runner::PrepareAndSend(JobRunPtr run, AttemptId id) {
@@ -69,7 +71,7 @@ Task<Status> Runner::PrepareAndSend(JobRunPtr run, AttemptId id) {
   TUSK_CO_TRY(prepared);
   const Attempt* attempt = table_.Find(id);
   if (attempt == nullptr || HasEnded(attempt->state) || run->forgotten || stopping_) co_return OkStatus();  // killed meanwhile
-  run->on_host.insert(id);
+  run->on_host.emplace(id, -1);
   HostOf(run, id.task.job).Launch(id);
   co_return OkStatus();
 }
@@ -98,6 +100,7 @@ Task<Status> Runner::FetchJob(JobRunPtr run, std::string job) {
   TUSK_CO_TRY(reply.status().WithContext("cannot ask for the specification of " + job));
   const FetchedJob fetched = Flatten((*reply)->getSpec());
   run->user = fetched.user;
+  run->task_memory = fetched.task_memory != 0 ? fetched.task_memory : options_.task_memory;
   const Result<std::vector<SentJobFile>> sent = SentFilesOf(fetched.arguments);
   TUSK_CO_TRY(sent.status());
   run->libraries = *sent;
@@ -165,13 +168,14 @@ TaskHost& Runner::HostOf(const JobRunPtr& run, const std::string& job) {
 TaskHost::Listener Runner::ListenerFor(const JobRunPtr& run, const std::string& job) {
   TaskHost::Listener listener;
   // The host is the user's program, so it may report only on the attempts that it was given.
-  listener.started = [this, run](const AttemptId& id) {
-    if (run->on_host.contains(id)) table_.Started(id, clock_.Now());
+  listener.started = [this, run](const AttemptId& id, pid_t pid) {
+    const auto sent = run->on_host.find(id);
+    if (sent == run->on_host.end()) return;
+    sent->second = pid;
+    table_.Started(id, clock_.Now());
   };
   listener.exited = [this, run](const AttemptId& id, const std::string& how) {
-    if (run->on_host.erase(id) == 0) return;
-    table_.Exited(id, how + "; see " + options_.log_url + id.ToString() + "/stderr");
-    news_();
+    if (run->on_host.erase(id) > 0) OnExited(id, how + "; see " + options_.log_url + id.ToString() + "/stderr");
   };
   listener.ended = [this, run, job](const std::string& why) { OnEnded(run, job, why); };
   listener.idle = [this, run] {
@@ -181,9 +185,19 @@ TaskHost::Listener Runner::ListenerFor(const JobRunPtr& run, const std::string& 
   return listener;
 }
 
+void Runner::OnExited(const AttemptId& id, const std::string& how) {
+  const Attempt* attempt = table_.Find(id);
+  if (attempt == nullptr || stopping_) return;
+  // If the pool is full, the files stay until the job ends.
+  if (attempt->state != AttemptState::kDone) (void)pool_.TrySubmit([this, id] { files_.DiscardAttempt(id); });
+  if (!HasEnded(attempt->state) && !attempt->commit_refused) return options_.fail(id, how);
+  table_.Exited(id, how);
+  news_();
+}
+
 void Runner::OnEnded(const JobRunPtr& run, const std::string& job, const std::string& why) {
   run->host.reset();
-  for (const AttemptId& id : std::exchange(run->on_host, {})) table_.Fail(id, why);
+  for (const auto& [id, pid] : std::exchange(run->on_host, {})) OnExited(id, why);
   const observe::LogFields fields({{"job", job}});
   if (!run->forgotten && !stopping_) LOG(WARNING) << job << ": " << why;
   run->changed.NotifyAll();
@@ -195,10 +209,31 @@ std::string Runner::UserOf(const std::string& job) const {
   return found == jobs_.end() ? "" : found->second->user;
 }
 
-void Runner::Kill(const AttemptId& id, const std::string& reason) {
-  if (!table_.Kill(id, reason)) return;
-  KillProcess(id);
-  news_();
+std::vector<std::string> Runner::Jobs() const {
+  std::vector<std::string> jobs;
+  for (const auto& [job, run] : jobs_) jobs.push_back(job);
+  return jobs;
+}
+
+void Runner::ListProcesses(std::vector<TaskProcess>& processes) const {
+  for (const auto& [job, run] : jobs_) {
+    const pid_t host = run->host == nullptr ? -1 : run->host->pid();
+    for (const auto& [id, pid] : run->on_host) {
+      const Attempt* attempt = table_.Find(id);
+      const bool runs = host > 0 && pid > 0 && attempt != nullptr && !HasEnded(attempt->state);
+      if (runs) processes.push_back({id, host, pid, run->task_memory});
+    }
+  }
+}
+
+Task<Status> Runner::Reset() {
+  CHECK(jobs_.empty());
+  idle_.Sweep(TimePoint::max());
+  co_return co_await pool_.Run([this] {
+    cache_.Clear();
+    sent_cache_.Clear();
+    return files_.Reset();
+  });
 }
 
 void Runner::KillProcess(const AttemptId& id) {
@@ -209,7 +244,6 @@ void Runner::KillProcess(const AttemptId& id) {
 }
 
 Task<Status> Runner::Forget(std::string job) {
-  table_.ForgetJob(job);
   const auto found = jobs_.find(job);
   if (found != jobs_.end()) {
     const JobRunPtr run = found->second;
@@ -228,11 +262,7 @@ Task<Status> Runner::Forget(std::string job) {
     const auto still = jobs_.find(job);
     if (still != jobs_.end() && still->second == run) jobs_.erase(still);
   }
-  co_return co_await pool_.Run([this, &job] {
-    RemoveMemoryGroups(options_.memory_groups, job);
-    if (options_.isolation != nullptr) options_.isolation->Release(job);
-    return files_.ForgetJob(job);
-  });
+  co_return co_await pool_.Run([this, &job] { return files_.ForgetJob(job); });
 }
 
 void Runner::Sweep() {
@@ -244,12 +274,16 @@ void Runner::Sweep() {
   }
 }
 
-void Runner::DestroyHosts() {
-  stopping_ = true;
+void Runner::AbandonHosts(const std::string& reason) {
   idle_.Sweep(TimePoint::max());
   for (const auto& [job, run] : jobs_) {
-    if (run->host != nullptr) run->host->Destroy("the TaskTracker is stopping");
+    if (run->host != nullptr) run->host->Destroy(reason);
   }
+}
+
+void Runner::DestroyHosts() {
+  stopping_ = true;
+  AbandonHosts("the TaskTracker is stopping");
 }
 
 void Runner::RemoveOwnMemoryGroups() {

@@ -1,15 +1,14 @@
-// Turns attempts of the table into processes: fetches the job, starts its task host, launches, kills, forgets.
+// Turns the attempts of one disk into processes: fetches the job, starts its task host, launches, kills, forgets.
 //
 // Invariants: an attempt is sent to a host at most once; a job's files are deleted only when no process of it is left and nothing
 //             prepares it.
 // Thread:     tasktracker loop; files and downloads on the pool.
-// Owner:      TaskTracker; DestroyHosts, then JoinHosts (off the loop), before the loop stops.
+// Owner:      TaskDisks; DestroyHosts, then JoinHosts (off the loop), before the loop stops.
 #pragma once
 
 #include <functional>
 #include <map>
 #include <memory>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -26,6 +25,13 @@
 
 namespace tusk::mr::tasktracker {
 
+struct TaskProcess {
+  AttemptId attempt;
+  // `pid` is the id in the namespace of the host.
+  pid_t host = -1, pid = -1;
+  uint64_t memory_limit = 0;  // 0: none
+};
+
 class Runner {
  public:
   struct Options {
@@ -38,6 +44,9 @@ class Runner {
     std::function<std::vector<std::string>(const std::string& binary)> setting_flags;
     // Every task host gets these variables, each as NAME=VALUE.
     std::vector<std::string> environment;
+    uint64_t task_memory = 0;  // mapreduce.task_memory
+    // It is called instead of AttemptTable::Fail, because the disk may be to blame.
+    std::function<void(const AttemptId& id, const std::string& message)> fail;
   };
   // Blocks; called on the pool.
   using FileSystemSource = std::function<Result<std::shared_ptr<dfs::FileSystem>>(const std::string& user)>;
@@ -45,12 +54,18 @@ class Runner {
   Runner(Options options, LoopThread& loop, TaskGroup& tasks, WorkerPool& pool, const JobTrackers& jobtrackers, JobFiles& files,
          AttemptTable& table, const Clock& clock, FileSystemSource source, std::function<void()> news);
 
-  void Launch(const AttemptId& id);  // one that the table just took
-  void Kill(const AttemptId& id, const std::string& reason);
+  void Launch(const AttemptId& id);                  // one that the table just took
   std::string UserOf(const std::string& job) const;  // empty: not known (any more)
   void KillProcess(const AttemptId& id);             // of an attempt that has ended in the table
   // Returns when no process of the job is left and its files are deleted.
   Task<Status> Forget(std::string job);
+  bool HasJob(const std::string& job) const { return jobs_.contains(job); }
+  std::vector<std::string> Jobs() const;
+  // Kills all hosts, also the idle ones.
+  void AbandonHosts(const std::string& reason);
+  void ListProcesses(std::vector<TaskProcess>& processes) const;
+  // Empties the directory, after its disk has failed and all jobs were forgotten.
+  Task<Status> Reset();
   void Sweep();  // hosts that never got ready, or have been idle for too long
 
   void DestroyHosts();
@@ -70,8 +85,9 @@ class Runner {
     std::vector<SentJobFile> libraries;
     bool preloads_libraries = false;
     IsolatedJob isolated;
-    std::set<AttemptId> on_host;  // sent to it, not reported as exited
-    int users = 0;                // coroutines that prepare something
+    uint64_t task_memory = 0;
+    std::map<AttemptId, pid_t> on_host;  // sent to it, not reported as exited; -1 until started
+    int users = 0;                       // coroutines that prepare something
     bool preparing = false, prepared = false, forgotten = false;
     Wakeup changed;
   };
@@ -85,6 +101,7 @@ class Runner {
   Status FetchSentFiles(dfs::FileSystem& fs, const std::string& job, const std::vector<SentJobFile>& sent);
   TaskHost& HostOf(const JobRunPtr& run, const std::string& job);
   TaskHost::Listener ListenerFor(const JobRunPtr& run, const std::string& job);
+  void OnExited(const AttemptId& id, const std::string& how);
   void OnEnded(const JobRunPtr& run, const std::string& job, const std::string& why);
 
   const Options options_;

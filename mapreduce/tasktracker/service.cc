@@ -32,15 +32,9 @@ Output OutputOf(wire::TaskOutput::Reader from) {
 
 }  // namespace
 
-Service::Service(const JobTrackers& jobtrackers, EpochFence& fence, AttemptTable& table, JobFiles& files, Runner& runner,
-                 const Clock& clock, std::function<void()> news)
-    : jobtrackers_(jobtrackers),
-      fence_(fence),
-      table_(table),
-      files_(files),
-      runner_(runner),
-      clock_(clock),
-      news_(std::move(news)) {}
+Service::Service(const JobTrackers& jobtrackers, EpochFence& fence, AttemptTable& table, TaskDisks& disks, const Clock& clock,
+                 Listener listener)
+    : jobtrackers_(jobtrackers), fence_(fence), table_(table), disks_(disks), clock_(clock), listener_(std::move(listener)) {}
 
 void Service::AddTo(rpc::Server& server) {
   AddCommands(server);
@@ -53,15 +47,16 @@ void Service::AddCommands(rpc::Server& server) {
     TUSK_CO_TRY(obeyed);
     for (auto wire_id : request.getAttempts()) {
       TUSK_CO_ASSIGN(const AttemptId id, FromWire(wire_id));
-      if (table_.Launch(id, clock_.Now())) runner_.Launch(id);
+      if (table_.Launch(id, clock_.Now())) disks_.Launch(id);
     }
+    listener_.launched();
     co_return OkStatus();
   });
   server.Handle(kKillAttempt, [this](const rpc::CallContext&, auto request, auto) -> Task<Status> {
     const Status obeyed = co_await fence_.Obey(request.getEpoch());
     TUSK_CO_TRY(obeyed);
     TUSK_CO_ASSIGN(const AttemptId id, FromWire(request.getAttempt()));
-    runner_.Kill(id, Str(request.getReason()));
+    disks_.Kill(id, Str(request.getReason()));
     co_return OkStatus();
   });
   server.Handle(kForgetJob, [this](const rpc::CallContext&, auto request, auto) -> Task<Status> {
@@ -69,13 +64,13 @@ void Service::AddCommands(rpc::Server& server) {
     TUSK_CO_TRY(obeyed);
     const std::string job = Str(request.getJob());
     if (!IsJobId(job)) co_return InvalidArgument("\"" + job.substr(0, 100) + "\" is not a job id");
-    co_return co_await runner_.Forget(job);
+    co_return co_await listener_.forget(job);
   });
 }
 
 // Where peers prove who they are, tasks are spoken for by processes of their job's user.
 Status Service::CheckTask(const rpc::CallContext& call, const std::string& job) const {
-  if (call.identity == nullptr || call.identity->daemon() || call.identity->user == runner_.UserOf(job)) return OkStatus();
+  if (call.identity == nullptr || call.identity->daemon() || call.identity->user == disks_.UserOf(job)) return OkStatus();
   return {Code::kPermissionDenied, call.identity->user + " has no job " + job.substr(0, 100) + " on this TaskTracker"};
 }
 
@@ -91,14 +86,14 @@ void Service::AddUmbilical(rpc::Server& server) {
     TUSK_CO_TRY(CheckTask(call, id.task.job));
     const auto output = request.getOutput();
     TUSK_CO_TRY(table_.Done(id, OutputOf(output), CountersOf(request.getCounters())));
-    if (output.getPack() != 0) files_.SetPacked(id, output.getPack(), output.getBegin());
-    news_();
+    if (output.getPack() != 0) disks_.SetPacked(id, output.getPack(), output.getBegin());
+    listener_.news();
     co_return OkStatus();
   });
   server.Handle(kTaskFailed, [this](const rpc::CallContext& call, auto request, auto) -> Task<Status> {
     TUSK_CO_ASSIGN(const AttemptId id, FromWire(request.getAttempt()));
     TUSK_CO_TRY(CheckTask(call, id.task.job));
-    if (table_.Fail(id, Str(request.getMessage()))) news_();
+    co_await listener_.fail(id, Str(request.getMessage()));
     co_return OkStatus();
   });
   // The JobTracker trusts these three, because they reach it from a daemon.

@@ -11,14 +11,20 @@
 #include "common/rpc/server.h"
 #include "mapreduce/protocol/jobtracker.capnp.h"
 #include "mapreduce/protocol/tasktracker.capnp.h"
-#include "mapreduce/tasktracker/runner.h"
+#include "mapreduce/tasktracker/task_disks.h"
 
 namespace tusk::mr::tasktracker {
 
 class Service {
  public:
-  Service(const JobTrackers& jobtrackers, EpochFence& fence, AttemptTable& table, JobFiles& files, Runner& runner,
-          const Clock& clock, std::function<void()> news);
+  struct Listener {
+    // An attempt has ended, or has been launched.
+    std::function<void()> news, launched;
+    std::function<Task<void>(AttemptId id, std::string message)> fail;
+    std::function<Task<Status>(std::string job)> forget;
+  };
+  Service(const JobTrackers& jobtrackers, EpochFence& fence, AttemptTable& table, TaskDisks& disks, const Clock& clock,
+          Listener listener);
   void AddTo(rpc::Server& server);
 
  private:
@@ -33,10 +39,9 @@ class Service {
   const JobTrackers& jobtrackers_;
   EpochFence& fence_;
   AttemptTable& table_;
-  JobFiles& files_;
-  Runner& runner_;
+  TaskDisks& disks_;
   const Clock& clock_;
-  std::function<void()> news_;
+  const Listener listener_;
 };
 
 }  // namespace tusk::mr::tasktracker

@@ -12,6 +12,7 @@
 #include "common/net/message_stream.h"
 #include "common/process/exit_status.h"
 #include "mapreduce/protocol/tasktracker.capnp.h"
+#include "mapreduce/tasktracker/memory_usage.h"
 
 namespace tusk::mr::tasktracker {
 namespace {
@@ -107,11 +108,15 @@ std::string TaskHost::ReadEvents() {
     try {
       const auto event = message->As<wire::HostEvent>();
       switch (event.which()) {
-        case wire::HostEvent::READY: loop_.Post([self = shared_from_this()] { self->OnReady(); }); break;
+        case wire::HostEvent::READY:
+          PreferForOutOfMemoryKill(pid());
+          loop_.Post([self = shared_from_this()] { self->OnReady(); });
+          break;
         case wire::HostEvent::STARTED: {
           auto id = FromWire(event.getStarted().getAttempt());
           if (!id.ok()) return "sent a broken event: " + id.status().message();
-          loop_.Post([self = shared_from_this(), id = *id] { self->listener_.started(id); });
+          const auto pid = static_cast<pid_t>(event.getStarted().getPid());
+          loop_.Post([self = shared_from_this(), id = *id, pid] { self->listener_.started(id, pid); });
           break;
         }
         case wire::HostEvent::EXITED: {
@@ -178,6 +183,11 @@ void TaskHost::Write(Order order, const AttemptId& attempt) {
   const Status status = net::WriteMessage(control_, message);
   if (!status.ok()) LOG(WARNING) << "task host with the log " << log_ << ": " << status;
   if (status.code() == Code::kDeadlineExceeded) Destroy("the job's binary does not read the TaskTracker's commands");
+}
+
+pid_t TaskHost::pid() {
+  const std::lock_guard lock(mutex_);
+  return pid_;
 }
 
 bool TaskHost::destroyed() {

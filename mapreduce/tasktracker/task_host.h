@@ -22,7 +22,7 @@ namespace tusk::mr::tasktracker {
 class TaskHost : public std::enable_shared_from_this<TaskHost> {
  public:
   struct Listener {
-    std::function<void(const AttemptId&)> started;
+    std::function<void(const AttemptId&, pid_t)> started;                  // the id is that in the host's namespace
     std::function<void(const AttemptId&, const std::string& how)> exited;  // "exited with code 3"
     // Once, last: no process of the job is left on this node. `why` is a sentence.
     std::function<void(const std::string& why)> ended;
@@ -44,6 +44,7 @@ class TaskHost : public std::enable_shared_from_this<TaskHost> {
   bool ready() const { return ready_; }
   bool ended() const { return ended_; }
   bool destroyed();
+  pid_t pid();  // -1 before the start and after the end
 
  private:
   enum class Order : uint8_t { kLaunch, kKill, kEndJob };

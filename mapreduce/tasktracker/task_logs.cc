@@ -131,8 +131,9 @@ void TaskLogs::Trim(std::string_view id, uint64_t limit) const {
 void TaskLogs::Keep(const std::string& job, uint64_t limit) const {
   std::vector<std::string> ids{job};
   std::error_code error;
-  for (const auto& entry : std::filesystem::directory_iterator(root_ + "/jobs/" + job + "/attempts", error)) {
-    std::string id = entry.path().filename().string();
+  for (std::filesystem::directory_iterator entry(root_ + "/jobs/" + job + "/attempts", error), end; !error && entry != end;
+       entry.increment(error)) {
+    std::string id = entry->path().filename().string();
     // A task could name a folder after an attempt of another job.
     if (id != job && PlaceOfLogs(id).job == job) ids.push_back(std::move(id));
   }
@@ -158,9 +159,10 @@ void TaskLogs::Keep(const std::string& job, uint64_t limit) const {
 void TaskLogs::Prune(std::chrono::milliseconds age) const {
   std::error_code error;
   const auto oldest = std::filesystem::file_time_type::clock::now() - age;
-  for (const auto& entry : std::filesystem::directory_iterator(root_ + "/logs", error)) {
-    const auto written = entry.last_write_time(error);
-    if (!error && written < oldest) std::filesystem::remove_all(entry.path(), error);
+  for (std::filesystem::directory_iterator entry(root_ + "/logs", error), end; !error && entry != end; entry.increment(error)) {
+    std::error_code skipped;
+    const auto written = entry->last_write_time(skipped);
+    if (!skipped && written < oldest) std::filesystem::remove_all(entry->path(), skipped);
   }
 }
 

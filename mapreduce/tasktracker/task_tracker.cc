@@ -25,8 +25,10 @@
 #include "mapreduce/shuffle/shuffle_server.h"
 #include "mapreduce/tasktracker/job_trackers.h"
 #include "mapreduce/tasktracker/log_page.h"
-#include "mapreduce/tasktracker/runner.h"
+#include "mapreduce/tasktracker/memory_groups.h"
+#include "mapreduce/tasktracker/memory_guard.h"
 #include "mapreduce/tasktracker/service.h"
+#include "mapreduce/tasktracker/task_disks.h"
 #include "mapreduce/tasktracker/task_isolation.h"
 
 namespace tusk::mr {
@@ -37,6 +39,7 @@ namespace {
 
 constexpr std::chrono::milliseconds kTaskDfsPatience{20'000};
 constexpr std::chrono::minutes kFilePruneInterval{10};
+constexpr std::chrono::milliseconds kGuardInterval{100};
 
 uint64_t MachineMemory() {
   return static_cast<uint64_t>(::sysconf(_SC_PHYS_PAGES)) * static_cast<uint64_t>(::sysconf(_SC_PAGESIZE));
@@ -62,14 +65,14 @@ std::vector<std::string> HostArguments(const config::Config& config, const net::
 }  // namespace
 
 struct TaskTracker::Impl {
-  Impl(const config::Config& given, Surroundings around, std::unique_ptr<JobFiles> opened)
+  Impl(const config::Config& given, Surroundings around, std::unique_ptr<TaskDisks> opened)
       : config(given),
         surroundings(std::move(around)),
         clock(*surroundings.clock),
         source(surroundings.file_system ? surroundings.file_system : ConnectForTasks(config)),
-        files(std::move(opened)),
         loop("tasktracker"),
-        pool({"tasktracker", 2, 4096}),
+        disks(std::move(opened)),
+        pool({"tasktracker", 1, 4096}),
         tasks(loop),
         client(loop, Named<rpc::Client::Options>()),
         server(loop, Named<rpc::Server::Options>()),
@@ -91,12 +94,17 @@ struct TaskTracker::Impl {
 
   ShuffleServer::Options ShuffleOptions();
   Status Start();
+  void StartRunners();
   void AddPages();
   std::string StatusJson(const Viewer& viewer) const;
   void TrimLogs();
   Result<OutputPlace> Locate(const std::string& job, uint32_t map, uint32_t attempt) const;
   Task<void> SweepForever();
+  Task<void> GuardForever();
+  Task<void> Fail(AttemptId id, std::string message);
+  Task<Status> Forget(std::string job);
   Task<void> ForgetQuietly(std::string job);
+  size_t CountHosts() const;
   void Stop();
 
   const config::Config config;
@@ -105,8 +113,8 @@ struct TaskTracker::Impl {
   const Runner::FileSystemSource source;
   JobAccess access{config};
   observe::Metrics metrics;
-  const std::unique_ptr<JobFiles> files;
   LoopThread loop;
+  const std::unique_ptr<TaskDisks> disks;
   WorkerPool pool;
   TaskGroup tasks;
   rpc::Client client;
@@ -119,7 +127,9 @@ struct TaskTracker::Impl {
   std::set<AttemptId> trimmed;
   std::unique_ptr<EpochFence> fence;
   std::unique_ptr<JobTrackers> jobtrackers;
-  std::unique_ptr<Runner> runner;
+  MemoryGuard memory{pool, clock};
+  Wakeup launch{loop.context()};
+  bool is_idle = true;
   std::unique_ptr<tasktracker::Service> service;
   net::Endpoint endpoint, http_endpoint, shuffle_endpoint;
   std::string name;
@@ -133,11 +143,26 @@ struct TaskTracker::Impl {
 
 ShuffleServer::Options TaskTracker::Impl::ShuffleOptions() {
   ShuffleServer::Options options;
-  options.directory = config.Get(kTrackerDir);
-  options.owner_of = [this](const std::string& job) {
-    return loop.CallBlocking([this, &job] { return runner == nullptr ? std::string() : runner->UserOf(job); });
-  };
+  options.directories = ParseTaskDirectories(config.Get(kTrackerDir)).value();
+  options.owner_of = [this](const std::string& job) { return loop.CallBlocking([this, &job] { return disks->UserOf(job); }); };
   return options;
+}
+
+void TaskTracker::Impl::StartRunners() {
+  const auto news = [this] { jobtrackers->News(); };
+  Runner::Options options;
+  options.host_arguments = [this] { return HostArguments(config, endpoint); };
+  options.setting_flags = [this](const std::string& binary) { return SettingFlagsFor(binary, config); };
+  options.environment = TabletClientVariables(config);
+  options.isolation = isolation.get();
+  options.memory_groups = config.Get(kCgroup);
+  options.log_url = "http://" + http_endpoint.ToString() + "/logs/";
+  options.task_memory = config.Get(kTaskMemory);
+  options.fail = [this](const AttemptId& id, const std::string& message) { tasks.Spawn(Fail(id, message)); };
+  const auto make_runner = [this, options, news](WorkerPool& own_pool, JobFiles& files) {
+    return std::make_unique<Runner>(options, loop, tasks, own_pool, *jobtrackers, files, table, clock, source, news);
+  };
+  disks->Start({tasks, table, clock, news, make_runner});
 }
 
 Status TaskTracker::Impl::Start() {
@@ -149,7 +174,8 @@ Status TaskTracker::Impl::Start() {
   TUSK_ASSIGN(auto masters, rpc::ParseAddressList(config.Get(kJobTrackerAddress)));
   jobtrackers = std::make_unique<JobTrackers>(std::move(masters), tasks, client);
   const auto new_leader = [this] { jobtrackers->ReportToAll(); };
-  TUSK_ASSIGN(fence, EpochFence::Open(storage::Disk::Posix(), config.Get(kTrackerDir) + "/epoch", new_leader));
+  const auto directories = [this] { return disks->WorkingDirectories(); };
+  TUSK_ASSIGN(fence, EpochFence::Open(storage::Disk::Posix(), directories, new_leader));
   const std::string host = config.Get(kTrackerHost);
   shuffle_endpoint = {host, static_cast<uint16_t>(config.Get(kShufflePort))};
   TUSK_TRY(shuffle.Start(shuffle_endpoint).WithContext("mapreduce.shuffle_port"));
@@ -160,18 +186,15 @@ Status TaskTracker::Impl::Start() {
   http_endpoint.port = http.port();
 
   endpoint = {host, static_cast<uint16_t>(config.Get(kTrackerPort))};
-  const auto news = [this] { jobtrackers->News(); };
-  Runner::Options options;
-  options.host_arguments = [this] { return HostArguments(config, endpoint); };
-  options.setting_flags = [this](const std::string& binary) { return SettingFlagsFor(binary, config); };
-  options.environment = TabletClientVariables(config);
-  options.isolation = isolation.get();
-  options.memory_groups = config.Get(kCgroup);
-  options.log_url = "http://" + http_endpoint.ToString() + "/logs/";
-  loop.CallBlocking([&] {  // The shuffle server already asks the loop for it.
-    runner = std::make_unique<Runner>(std::move(options), loop, tasks, pool, *jobtrackers, *files, table, clock, source, news);
-  });
-  service = std::make_unique<tasktracker::Service>(*jobtrackers, *fence, table, *files, *runner, clock, news);
+  loop.CallBlocking([this] { StartRunners(); });  // The shuffle server already asks the loop about them.
+  tasktracker::Service::Listener listener;
+  listener.news = [this] { jobtrackers->News(); };
+  listener.launched = [this] {
+    if (std::exchange(is_idle, false)) launch.NotifyAll();
+  };
+  listener.fail = [this](AttemptId id, std::string message) { return Fail(std::move(id), std::move(message)); };
+  listener.forget = [this](std::string job) { return Forget(std::move(job)); };
+  service = std::make_unique<tasktracker::Service>(*jobtrackers, *fence, table, *disks, clock, std::move(listener));
   service->AddTo(server);
   TUSK_TRY(server.Start(endpoint).WithContext("mapreduce.tasktracker_port"));
 
@@ -190,16 +213,18 @@ Status TaskTracker::Impl::Start() {
   const auto forget = [this](const std::string& job) { tasks.Spawn(ForgetQuietly(job)); };
   loop.CallBlocking([&] {
     endpoint.port = port;
-    jobtrackers->Start({std::move(identity), config.Get(kHeartbeatInterval), loop, clock, client, table, *fence, forget});
+    jobtrackers->Start({std::move(identity), config.Get(kHeartbeatInterval), loop, clock, client, table, *fence, forget,
+                        [this] { return disks->health(); }});
   });
   tasks.Spawn(SweepForever());
+  tasks.Spawn(GuardForever());
   return OkStatus();
 }
 
 Result<OutputPlace> TaskTracker::Impl::Locate(const std::string& job, uint32_t map, uint32_t attempt) const {
   if (!IsJobId(job)) return InvalidArgument("\"" + job.substr(0, 100) + "\" is not a job id");
   // Before its end an attempt has no file in this place; the shuffle server answers kNotFound.
-  return files->PlaceOf({{job, TaskKind::kMap, map}, attempt});
+  return disks->PlaceOf({{job, TaskKind::kMap, map}, attempt});
 }
 
 void TaskTracker::Impl::AddPages() {
@@ -222,14 +247,16 @@ void TaskTracker::Impl::AddPages() {
     response.headers["Cache-Control"] = "no-store";
     return response;
   });
-  http.Route("GET", "/logs/", [this](const http::Request& request) { return ServeTaskLog(files->logs(), access, request); });
+  http.Route("GET", "/logs/",
+             [this](const http::Request& request) { return ServeTaskLog(disks->WorkingLogs(), access, request); });
 }
 
 std::string TaskTracker::Impl::StatusJson(const Viewer& viewer) const {
   return JsonObject([&](JsonWriter& json) {
     json.Add("service", "tasktracker", "name", name, "endpoint", endpoint.ToString(), "shuffle", shuffle_endpoint.ToString());
     json.Add("registered", jobtrackers->registered(), "epoch", fence->highest(), "running", table.CountRunning());
-    json.Add("task_hosts", runner == nullptr ? 0 : runner->host_count());
+    json.Add("task_hosts", CountHosts());
+    json.AddUnlessEmpty("disk_problem", disks->health().problem);
     if (isolation != nullptr) json.Array("isolation_gaps", isolation->gaps());
     json.Array("attempts", [&] {
       size_t known = 0;
@@ -237,7 +264,7 @@ std::string TaskTracker::Impl::StatusJson(const Viewer& viewer) const {
         static constexpr const char* kStates[] = {"LAUNCHING", "RUNNING", "DONE", "FAILED", "KILLED"};
         const Attempt& attempt = *table.Find(id);
         if (++known > 1000) break;
-        const bool is_visible = viewer.MaySee(runner == nullptr ? "" : runner->UserOf(id.task.job));
+        const bool is_visible = viewer.MaySee(disks->UserOf(id.task.job));
         json.Object("id", id.ToString(), "state", kStates[static_cast<size_t>(attempt.state)], "percent",
                     static_cast<int>(100 * attempt.progress), "message", is_visible ? attempt.message : std::string());
       }
@@ -245,8 +272,32 @@ std::string TaskTracker::Impl::StatusJson(const Viewer& viewer) const {
   });
 }
 
+size_t TaskTracker::Impl::CountHosts() const {
+  size_t count = 0;
+  for (const Runner* runner : disks->runners()) count += runner->host_count();
+  return count;
+}
+
+Task<void> TaskTracker::Impl::Fail(AttemptId id, std::string message) {
+  std::string explained = co_await memory.ExplainFailure(std::move(message));
+  co_await disks->Fail(std::move(id), std::move(explained));
+}
+
+Task<Status> TaskTracker::Impl::Forget(std::string job) {
+  const Status forgotten = co_await disks->Forget(job);
+  const std::string groups = config.Get(kCgroup);
+  if (groups.empty() || forgotten.code() == Code::kCancelled) co_return forgotten;
+  const auto release = [this, &groups, &job] {
+    RemoveMemoryGroups(groups, job);
+    if (isolation != nullptr) isolation->Release(job);
+    return OkStatus();
+  };
+  const Status released = co_await pool.Run(release);
+  co_return forgotten.ok() ? released : forgotten;
+}
+
 Task<void> TaskTracker::Impl::ForgetQuietly(std::string job) {
-  const Status status = co_await runner->Forget(job);
+  const Status status = co_await Forget(job);
   if (!status.ok()) LOG(WARNING) << "cannot forget " << job << ": " << status;
 }
 
@@ -257,8 +308,8 @@ void TaskTracker::Impl::TrimLogs() {
     if (HasEnded(table.Find(id)->state)) ended.insert(id);
     if (!trimmed.contains(id)) ids.insert({id.ToString(), id.task.job});
   }
-  const bool submitted = ids.empty() || pool.TrySubmit([this, ids] {
-    for (const std::string& id : ids) files->logs().Trim(id, files->log_bytes());
+  const bool submitted = ids.empty() || disks->Submit([ids](const JobFiles& files) {
+    for (const std::string& id : ids) files.logs().Trim(id, files.log_bytes());
   });
   if (submitted) trimmed = std::move(ended);
 }
@@ -273,20 +324,39 @@ Task<void> TaskTracker::Impl::SweepForever() {
     for (const AttemptId& id : table.Expire(clock.Now(), timeout)) {
       const observe::LogFields fields({{"job", id.task.job}, {"attempt", id.ToString()}});
       LOG(WARNING) << id.ToString() << ": " << table.Find(id)->message;
-      runner->KillProcess(id);
+      disks->KillProcess(id);
       jobtrackers->News();
     }
-    runner->Sweep();
+    for (Runner* runner : disks->runners()) runner->Sweep();
+    disks->Check();
     TrimLogs();
     running.Set(static_cast<double>(table.CountRunning()));
-    hosts.Set(static_cast<double>(runner->host_count()));
+    hosts.Set(static_cast<double>(CountHosts()));
     launched.Set(static_cast<double>(table.All().size()));
     shuffled.Set(static_cast<double>(shuffle.totals().bytes));
     segments.Set(static_cast<double>(shuffle.totals().segments));
     if (clock.Now() >= next_prune) {
       next_prune = clock.Now() + kFilePruneInterval;
-      (void)pool.TrySubmit([this] { files->logs().Prune(config.Get(kJobHistory)); });
+      (void)disks->Submit([this](const JobFiles& files) { files.logs().Prune(config.Get(kJobHistory)); });
     }
+  }
+}
+
+// Memory and disks can run out quickly, so they are watched more often than all else while tasks run.
+Task<void> TaskTracker::Impl::GuardForever() {
+  for (;;) {
+    is_idle = table.CountRunning() == 0;
+    if (is_idle) {
+      const bool notified = co_await launch.WaitUntil(TimePoint::max());
+      if (!notified) co_return;
+    }
+    const Status slept = co_await SleepFor(kGuardInterval);
+    if (!slept.ok()) co_return;
+    disks->Check();
+    std::vector<TaskProcess> processes;
+    for (const Runner* runner : disks->runners()) runner->ListProcesses(processes);
+    const auto grower = co_await memory.Check(std::move(processes));
+    if (grower) disks->Abort(grower->first, grower->second);
   }
 }
 
@@ -301,18 +371,20 @@ void TaskTracker::Impl::Stop() {
     tasks.CancelAndWait();
     std::vector<std::shared_ptr<TaskHost>> left;
     loop.CallBlocking([this, &left] {
-      if (runner == nullptr) return;
-      left = runner->hosts();
-      runner->DestroyHosts();
+      for (Runner* runner : disks->runners()) {
+        std::ranges::move(runner->hosts(), std::back_inserter(left));
+        runner->DestroyHosts();
+      }
     });
     for (const auto& host : left) host->Join();  // every process of every job has ended
     left.clear();
     shuffle.Stop();
     client.Stop();
     pool.Stop();
+    disks->Stop();
     if (fence != nullptr) fence->Stop();
     loop.Stop();
-    if (runner != nullptr) runner->RemoveOwnMemoryGroups();
+    for (Runner* runner : disks->runners()) runner->RemoveOwnMemoryGroups();
   });
 }
 
@@ -330,20 +402,19 @@ size_t TaskTracker::running_attempts() const {
 Result<std::unique_ptr<TaskTracker>> TaskTracker::Start(const config::Config& config) { return Start(config, Surroundings{}); }
 
 Result<std::unique_ptr<TaskTracker>> TaskTracker::Start(const config::Config& config, Surroundings surroundings) {
-  const std::string folder = config.Get(kTrackerDir);
-  if (folder.empty() || folder.front() != '/') {
-    return InvalidArgument("mapreduce.tasktracker_dir must be an absolute path, not \"" + folder +
-                           "\"; name the folder of this TaskTracker's job files");
-  }
+  TaskDisks::Options options;
+  TUSK_ASSIGN(options.directories, ParseTaskDirectories(config.Get(kTrackerDir)));
   // A program that embeds a TaskTracker may have loaded the section "mapreduce" alone.
-  const uint64_t log_bytes =
-      (config.Has(kTaskLogBytes) ? config : config::Config::Defaults({kTaskTrackerSettings})).Get(kTaskLogBytes);
+  const config::Config own = config.Has(kTaskLogBytes) ? config : config::Config::Defaults({kTaskTrackerSettings});
+  options.log_bytes = own.Get(kTaskLogBytes);
+  options.task_bytes = own.Get(kTaskDiskBytes);
+  options.reserved_bytes = own.Get(kReservedDiskBytes);
   // A recycled file would show one job the map output of another.
-  const uint64_t recycled_bytes = net::WireSecurity::InUse() != nullptr ? 0 : config.Get(kRecycledBytes);
-  TUSK_ASSIGN(auto files, JobFiles::Open(folder, recycled_bytes, log_bytes));
+  options.recycled_bytes = net::WireSecurity::InUse() != nullptr ? 0 : config.Get(kRecycledBytes);
+  TUSK_ASSIGN(auto disks, TaskDisks::Open(std::move(options)));
   // Destroyed, and so stopped, on an error below.
   std::unique_ptr<TaskTracker> tracker(
-      new TaskTracker(std::make_unique<Impl>(config, std::move(surroundings), std::move(files))));
+      new TaskTracker(std::make_unique<Impl>(config, std::move(surroundings), std::move(disks))));
   TUSK_TRY(tracker->impl_->Start());
   LOG(INFO) << "TaskTracker " << tracker->name() << " answers at " << tracker->endpoint().ToString() << ", pages at "
             << tracker->http_endpoint().ToString() << ", map output at " << tracker->shuffle_endpoint().ToString();

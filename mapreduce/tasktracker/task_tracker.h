@@ -6,8 +6,8 @@
 //
 // Durability: only the highest epoch that it has obeyed. Map output and running attempts are lost with the process;
 //             the JobTracker runs them again elsewhere.
-// Thread:     Start, Stop and the accessors from any thread but the inner loop's. Inside: one loop, a small pool for files and
-//             downloads, one keeper thread a task host, and the threads of the shuffle server.
+// Thread:     Start, Stop and the accessors from any thread but the inner loop's. Inside: one loop, a small pool for each disk's files
+//             and downloads, one keeper thread a task host, and the threads of the shuffle server.
 // Errors:     kInvalidArgument for a setting; kAlreadyExists when a port or the folder is in use.
 #pragma once
 

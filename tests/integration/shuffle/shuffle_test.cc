@@ -81,7 +81,7 @@ class Shuffle : public testing::TestWithParam<Transport> {
     std::string name = testing::TempDir() + "shuffle-XXXXXX";
     ASSERT_NE(::mkdtemp(name.data()), nullptr);
     root_ = name;
-    options_.directory = root_;
+    options_.directories = {root_};
     std::signal(SIGPIPE, SIG_IGN);
     if (GetParam() == Transport::kTls) {
       net::WireSecurity::Credentials credentials;

@@ -1,2 +1,2 @@
-tusk_test(mapreduce_tasktracker_test SOURCES attempt_table_test.cc job_files_test.cc DEPS tusk::mapreduce_tasktracker)
+tusk_test(mapreduce_tasktracker_test SOURCES attempt_table_test.cc job_files_test.cc resource_policy_test.cc DEPS tusk::mapreduce_tasktracker)
 tusk_test(mapreduce_sandbox_policy_test SOURCES sandbox_policy_test.cc DEPS tusk::mapreduce_tasktracker)

@@ -46,6 +46,20 @@ TEST(MapOutputs, LieInTheFolderOfTheirAttemptOrInAPackOfTheirJob) {
   EXPECT_EQ(files->PlaceOf(kPrinting).file, files->AttemptFolder(kPrinting) + "/output.seg");
 }
 
+TEST(AttemptFiles, AreMeasuredAndDiscardedWithoutFollowingLinks) {
+  const testing::TemporaryFolder folder, other;
+  const auto files = JobFiles::Open(folder.path()).value();
+  Print(*files, "kept");
+  std::ofstream(other.path() + "/large") << std::string(4 << 20, 'x');
+  std::ofstream(files->AttemptFolder(kPrinting) + "/spill0.seg") << std::string(1 << 20, 'x');
+  std::filesystem::create_symlink(other.path(), files->AttemptFolder(kPrinting) + "/link");
+  EXPECT_EQ(files->MeasureAttempt(kPrinting) >> 20, 1u);
+  files->DiscardAttempt(kPrinting);
+  EXPECT_EQ(files->MeasureAttempt(kPrinting) >> 20, 0u);
+  EXPECT_EQ(Printed(*files), "kept");
+  EXPECT_TRUE(std::filesystem::exists(other.path() + "/large"));
+}
+
 TEST(AttemptLogs, OutliveTheirJobAndTheProcess) {
   const testing::TemporaryFolder folder;
   auto files = JobFiles::Open(folder.path()).value();
