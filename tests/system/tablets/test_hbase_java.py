@@ -1,7 +1,7 @@
 """HBase's own Java client. The class SameAsHbase runs a real HBase too, and needs TUSK_TEST_SLOW=1."""
 import os
-import re
 import random
+import re
 import subprocess
 import unittest
 from pathlib import Path
