@@ -198,6 +198,12 @@ class FilesOfOtherEngines(Case):
         sql("INSERT INTO named VALUES (1, '__HIVE_DEFAULT_PARTITION__'), (2, NULL)")
         self.assertEqual(sql("SELECT * FROM named ORDER BY id"), [(1, "__HIVE_DEFAULT_PARTITION__"), (2, None)])
 
+    def test_a_partition_value_must_fit_the_name_of_a_directory(self):
+        create("long_names", "id int, p text", clause="PARTITION BY LIST (p)")
+        sql("INSERT INTO long_names VALUES (1, repeat('x', 253))")
+        self.refused("22023", "INSERT INTO long_names VALUES (2, 'a'), (3, repeat('x', 254))")
+        self.assertEqual(sql("SELECT id, length(p) FROM long_names"), [(1, 253)])
+
     def test_widened_columns_have_the_new_type(self):
         def widened(name, before, after):
             return column(name, after, typeChanges=[{"fromType": before, "toType": after}])
