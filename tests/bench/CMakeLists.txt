@@ -10,6 +10,7 @@ tusk_binary(job_latency_bench SOURCES job_latency_bench.cc
   DEPS tusk::common_cli tusk::common_config tusk::common_observe tusk::common_security tusk::dfs_client tusk::mapreduce_client)
 tusk_binary(shuffle_load SOURCES shuffle_load.cc DEPS tusk::common_cli tusk::common_config tusk::common_security tusk::mapreduce_shuffle)
 tusk_binary(jobtracker_scale SOURCES jobtracker_scale.cc DEPS tusk::common_cli tusk::mapreduce_jobtracker_engine)
+tusk_binary(jobtracker_load SOURCES jobtracker_load.cc DEPS tusk::common_cli tusk::common_observe tusk::common_rpc tusk::mapreduce_client tusk::tests_process_cluster)
 tusk_binary(observe_bench SOURCES observe_bench.cc DEPS tusk::common_observe)
 tusk_binary(tight_wordcount SOURCES tight_wordcount.cc)
 tusk_binary(tight_sort SOURCES tight_sort.cc)

@@ -27,7 +27,7 @@ void SimulatedCluster::Start(int node, const AttemptId& id) {
   check.Require(!IsDraining(node), "a draining node gets no task");
   check.Require(CountFreeRoom(node, id.task.kind, spec) > 0, "no node is overcommitted");
   const Duration own_time = time * static_cast<int64_t>(75 + random_.Below(50)) / 100;
-  tasks_[id] = {node, spec.endless() ? TimePoint::max() : now() + own_time, &spec};
+  tasks_[id] = {node, wall_ms(), spec.endless() ? TimePoint::max() : now() + own_time, &spec};
   launched.push_back(id);
 }
 
@@ -117,10 +117,14 @@ void SimulatedCluster::FailOver() {
   driver_.Start();
   for (const int node : up_) {
     std::vector<AttemptId> running;
+    RegistrationDetails details;
     for (const auto& [id, task] : tasks_) {
-      if (task.node == node) running.push_back(id);
+      if (task.node != node) continue;
+      running.push_back(id);
+      details.running_ms.push_back(wall_ms() - task.started_ms);
     }
-    driver_.Register(node, running, outputs_[node], slots_);
+    engine().Register(driver_.Info(node, slots_), running, outputs_[node], now(), wall_ms(), details);
+    driver_.Settle();
     for (const AttemptId& id : running) driver_.Report(node, id, State::kRunning);
   }
   Settle();

@@ -21,6 +21,7 @@ class SimulatedCluster {
 
   struct Task {
     int node = 0;
+    int64_t started_ms = 0;
     TimePoint end;
     const JobSpec* spec = nullptr;
   };
