@@ -97,6 +97,7 @@ void Engine::Applied(LogIndex index, Term term, Entry entry) {
     table_.Apply(index, term, to_react.emplace(std::move(entry)));
   }
   if (id.empty()) {
+    if (!to_react) return;
     if (const auto* drain = std::get_if<DrainChanged>(&to_react->fact)) NoteDrainChanged(drain->tracker);
     if (std::holds_alternative<QueuesChanged>(to_react->fact)) LoadQueues();
     return;

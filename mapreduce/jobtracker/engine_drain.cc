@@ -113,8 +113,9 @@ DrainProgress Engine::ProgressOfDrain(const std::string& tracker, int64_t wall_m
   for (const auto& [age, run] : sharing_) {
     if (wall_ms < table_.drains().at(tracker).deadline_ms && HasMapOutputOn(*run, tracker)) progress.jobs.push_back(run->job->id);
   }
-  // A new leader does not know what runs there before the tracker has registered.
-  progress.is_drained = progress.running == 0 && progress.jobs.empty() && !awaited_.contains(tracker);
+  // A standby does not know what runs there, nor does a new leader before the tracker has registered.
+  const bool is_known = options_.epoch != 0 && !awaited_.contains(tracker);
+  progress.is_drained = is_known && progress.running == 0 && progress.jobs.empty();
   return progress;
 }
 

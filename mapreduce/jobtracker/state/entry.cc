@@ -113,6 +113,7 @@ Started Get(journal::Started::Reader from) {
 }
 
 void PutFact(const Fact& fact, journal::Entry::Builder to) {
+  if (std::holds_alternative<DrainChanged>(fact) || std::holds_alternative<QueuesChanged>(fact)) to.setJobForgotten("");
   std::visit(Overloaded{[&](const Started& f) { Put(f, to.initStarted()); },
                         [&](const Submitted& f) {
                           auto submitted = to.initSubmitted();
@@ -167,6 +168,9 @@ void PutFact(const Fact& fact, journal::Entry::Builder to) {
 }
 
 Result<Fact> GetFact(journal::Entry::Reader from) {
+  if (from.hasDrainOrdered()) return Fact(DrainChanged{Str(from.getDrainOrdered().getTracker()), Get(from.getDrainOrdered())});
+  if (from.hasDrainEnded()) return Fact(DrainChanged{Str(from.getDrainEnded()), std::nullopt});
+  if (from.hasQueuesChanged()) return Fact(QueuesChanged{Get(from.getQueuesChanged())});
   switch (from.which()) {
     case journal::Entry::STARTED: return Fact(Get(from.getStarted()));
     case journal::Entry::SUBMITTED: {
@@ -198,10 +202,6 @@ Result<Fact> GetFact(journal::Entry::Reader from) {
     case journal::Entry::JOB_FORGOTTEN: return Fact(JobForgotten{Str(from.getJobForgotten())});
     case journal::Entry::TRACKER_JOINED: return Fact(TrackerJoined{Str(from.getTrackerJoined())});
     case journal::Entry::TRACKER_LOST: return Fact(TrackerLost{Str(from.getTrackerLost())});
-    case journal::Entry::DRAIN_ORDERED:
-      return Fact(DrainChanged{Str(from.getDrainOrdered().getTracker()), Get(from.getDrainOrdered())});
-    case journal::Entry::DRAIN_ENDED: return Fact(DrainChanged{Str(from.getDrainEnded()), std::nullopt});
-    case journal::Entry::QUEUES_CHANGED: return Fact(QueuesChanged{Get(from.getQueuesChanged())});
     case journal::Entry::PRIORITY_CHANGED:
       return Fact(PriorityChanged{Str(from.getPriorityChanged().getJob()), Str(from.getPriorityChanged().getPriority())});
   }

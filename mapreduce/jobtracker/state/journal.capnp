@@ -21,10 +21,11 @@ struct Entry {
     priorityChanged @12 :PriorityChanged;
     # With reduceSlots. It is another fact, because releases up to 0.2.0 would cut other parts, and must refuse it.
     mapSucceeded @13 :TaskSucceeded;
-    drainOrdered @14 :Drain;
-    drainEnded @15 :Text;         # the TaskTracker's name
-    queuesChanged @16 :Queues;
   }
+  # With one of these, the union is a jobForgotten without an id, which releases up to 0.2.0 ignore.
+  drainOrdered @14 :Drain;
+  drainEnded @15 :Text;           # the TaskTracker's name
+  queuesChanged @16 :Queues;
 }
 
 struct Attempt { job @0 :Text; reduce @1 :Bool; task @2 :UInt32; attempt @3 :UInt32; }

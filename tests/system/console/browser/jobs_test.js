@@ -1,7 +1,7 @@
 // The JobTracker's pages: a list of jobs and one job, with and without scripts.
 'use strict';
 const assert = require('node:assert/strict');
-const { execFileSync } = require('node:child_process');
+const { execFileSync, spawn } = require('node:child_process');
 const path = require('node:path');
 const { assertAccessible, dfs, once, subnet, test, tusk } = require('./harness.js');
 
@@ -43,6 +43,26 @@ test('the page of a job shows its stages, its timeline, its counters and what it
   await assertAccessible(page, 'a job');
   const record = await (await page.request.get(`${jobs}/jobs/${id}.json`)).json();
   assert.equal(record.tasks.length, 3);
+});
+
+test('the pages say why a job waits, and which TaskTrackers are drained', async (session) => {
+  const nodes = ['node1', 'node2', 'node3'];
+  dfs('-put', '/usr/share/common-licenses/GPL-3', '/job-waiting');
+  tusk('job', 'drain', ...nodes);
+  const client = spawn(wordcount, ['/job-waiting', '/job-waiting.out', '--name', 'patient'], { stdio: 'ignore' });
+  const ended = new Promise((resolve) => { client.on('exit', resolve); });
+  try {
+    const page = await session.open(`${jobs}/`);
+    const row = page.getByRole('row', { name: /patient.*waits.*no TaskTracker takes tasks; 3 TaskTrackers are draining/ });
+    await row.waitFor();
+    await page.getByRole('row', { name: /^node2 drained/ }).waitFor();
+    await assertAccessible(page, 'a job that waits');
+    await row.getByRole('link').click();
+    await page.getByRole('list', { name: 'What is wrong' }).getByText('no TaskTracker takes tasks').waitFor();
+  } finally {
+    tusk('job', 'undrain', ...nodes);
+  }
+  assert.equal(await ended, 0);
 });
 
 test('job pages are readable in the dark and on a telephone', async (session) => {

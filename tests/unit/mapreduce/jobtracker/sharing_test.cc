@@ -1,6 +1,8 @@
 // Queues, users, streams, drains and disks, each by an example. tests/faults/jobs has the simulation of all together.
+#include <capnp/serialize.h>
 #include <gmock/gmock.h>
 
+#include "mapreduce/jobtracker/state/journal.capnp.h"
 #include "mapreduce/protocol/launcher.h"
 #include "tests/unit/mapreduce/jobtracker/engine_driver.h"
 
@@ -109,6 +111,16 @@ TEST_F(Sharing, DefinedQueuesOutliveTheLeaderAndKeepTheirJobs) {
   EXPECT_EQ(engine->running().size(), 3u);
   Start();
   EXPECT_EQ(FindQueue(engine->queues(), "small")->max_slots, 3u);
+}
+
+TEST(JobJournal, HasDrainsAndQueuesInEntriesThatEarlierReleasesIgnore) {
+  for (const Fact& fact : std::vector<Fact>{DrainChanged{"node1", Drain{5}}, DrainChanged{"node1", {}}, QueuesChanged{}}) {
+    const std::vector<std::byte> bytes = Encode(Entry{0, fact});
+    capnp::FlatArrayMessageReader message(
+        {reinterpret_cast<const capnp::word*>(bytes.data()), bytes.size() / sizeof(capnp::word)});
+    ASSERT_TRUE(message.getRoot<journal::Entry>().isJobForgotten());
+    EXPECT_EQ(Decode(bytes).value().fact.index(), fact.index());
+  }
 }
 
 TEST_F(Sharing, ADrainWaitsForTasksAndForMapOutputThatIsNeeded) {
