@@ -282,7 +282,8 @@ class Parser {
         "--timeout", [&flags](const std::string& text) { flags.timeout = text; },
         "Kill the tasks that still run after this time; default: jobtracker.drain_timeout");
     drain->add_flag("--no-wait", flags.no_wait, "Return at once");
-    CLI::App* undrain = Add("undrain", "Give drained TaskTrackers tasks again", Undrain, "Example: tusk job undrain node3");
+    CLI::App* undrain =
+        Add("undrain", "Give TaskTrackers that are drained or set aside tasks again", Undrain, "Example: tusk job undrain node3");
     undrain->add_option("trackers", flags.trackers, "Their names")->required();
   }
 

@@ -4,8 +4,10 @@
 #include <array>
 #include <cmath>
 #include <cstdio>
+#include <map>
 #include <set>
 #include <thread>
+#include <utility>
 
 #include "common/base/json_writer.h"
 #include "common/base/try.h"
@@ -104,6 +106,7 @@ Result<std::vector<TrackerStatus>> NamedTrackers(JobClient& jobs, const std::vec
 // A new leader lists a TaskTracker only when that has registered, so one that is missing may still have tasks for a while.
 Status AwaitDrained(JobClient& jobs, const std::vector<std::string>& names, Duration registration_time) {
   const std::set<std::string> wanted(names.begin(), names.end());
+  std::map<std::string, std::string> shown;
   auto all_listed = std::chrono::steady_clock::now();
   for (auto next_progress = all_listed + std::chrono::seconds(1);; std::this_thread::sleep_for(kDrainPollInterval)) {
     TUSK_ASSIGN(const std::vector<TrackerStatus> trackers, NamedTrackers(jobs, names));
@@ -113,7 +116,9 @@ Status AwaitDrained(JobClient& jobs, const std::vector<std::string>& names, Dura
     for (const TrackerStatus& tracker : trackers) {
       if (!tracker.drain) return Aborted(tracker.name + " was put back into service before it was drained");
       is_done = is_done && tracker.drain->is_drained;
-      if (!tracker.drain->is_drained && now >= next_progress) std::fprintf(stderr, "%s\n", DrainWaitText(tracker).c_str());
+      if (tracker.drain->is_drained || now < next_progress) continue;
+      const std::string text = DrainWaitText(tracker);
+      if (std::exchange(shown[tracker.name], text) != text) std::fprintf(stderr, "%s\n", text.c_str());
     }
     if (is_done) return OkStatus();
     if (now >= next_progress) next_progress = now + kDrainProgressInterval;

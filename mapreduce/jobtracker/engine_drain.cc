@@ -9,6 +9,10 @@
 namespace tusk::mr::jobtracker {
 namespace {
 
+Status UnknownTracker(const std::string& name) {
+  return NotFound("no TaskTracker " + name + " is known; `tusk job trackers` shows those that are");
+}
+
 bool IsMovable(const Job& job) { return job.spec.endless() || FindOverride(job.spec.arguments, kMovableArgument); }
 
 // A reducer that fails fetches its input again, so map output is needed until the job has no task left.
@@ -25,9 +29,7 @@ bool HasMapOutputOn(const JobRun& run, const std::string& tracker) {
 Status Engine::OrderDrain(const std::string& tracker, std::optional<int64_t> deadline_ms, int64_t wall_ms) {
   const auto known = table_.drains().find(tracker);
   const bool is_draining = known != table_.drains().end();
-  if (!is_draining && trackers_.Find(tracker) == nullptr && !awaited_.contains(tracker)) {
-    return NotFound("no TaskTracker " + tracker + " is known; `tusk job trackers` shows those that are");
-  }
+  if (!is_draining && trackers_.Find(tracker) == nullptr && !awaited_.contains(tracker)) return UnknownTracker(tracker);
   Drain drain = is_draining ? known->second : Drain{wall_ms + options_.drain_timeout_ms};
   drain.deadline_ms = deadline_ms.value_or(drain.deadline_ms);
   facts_.push_back(DrainChanged{tracker, drain});
@@ -36,11 +38,9 @@ Status Engine::OrderDrain(const std::string& tracker, std::optional<int64_t> dea
 
 Status Engine::EndDrain(const std::string& tracker) {
   const auto known = table_.drains().find(tracker);
-  if (known == table_.drains().end()) {
-    const bool exists = trackers_.Find(tracker) != nullptr || awaited_.contains(tracker);
-    return exists ? OkStatus() : NotFound("no TaskTracker " + tracker + " is known; `tusk job trackers` shows those that are");
-  }
-  if (known->second.follows_datanode && trackers_.FindAlive(tracker) != nullptr) {
+  const bool is_draining = known != table_.drains().end();
+  if (!is_draining && trackers_.Find(tracker) == nullptr && !awaited_.contains(tracker)) return UnknownTracker(tracker);
+  if (is_draining && known->second.follows_datanode && trackers_.FindAlive(tracker) != nullptr) {
     return FailedPrecondition("the DataNode of " + tracker +
                               " is in maintenance or decommissioned; `tusk dfsadmin -recommission " + tracker +
                               "` puts both back into service");
@@ -66,6 +66,8 @@ void Engine::FollowDataNodes(std::span<const DataNodeState> nodes, int64_t wall_
 
 void Engine::NoteDrainChanged(const std::string& tracker) {
   stale_slots_.insert(tracker);
+  aside_is_stale_ = true;
+  if (!table_.drains().contains(tracker)) trackers_.ForgetFailures(tracker);
   // Its room is of no use any more, so nothing more is killed for it.
   for (Earmark& earmark : earmarks_) {
     if (table_.drains().contains(tracker) && std::ranges::count(earmark.trackers, tracker) > 0) earmark.victims.clear();

@@ -145,7 +145,11 @@ bool Engine::TakesTasks(const Tracker& tracker) const {
 void Engine::RefreshSlots(int64_t wall_ms) {
   if (std::exchange(aside_is_stale_, false)) {
     stale_slots_.insert(aside_.begin(), aside_.end());
-    aside_ = trackers_.SetAside(wall_ms);
+    const auto before = std::exchange(aside_, trackers_.SetAside(wall_ms, table_.drains()));
+    for (const std::string& name : aside_) {
+      LOG_IF(WARNING, !before.contains(name))
+          << name << " is set aside, because tasks of several jobs fail there unusually often";
+    }
     stale_slots_.insert(aside_.begin(), aside_.end());
     for (const auto& [age, run] : sharing_) run->unwanted = Unwanted(*run);
   }

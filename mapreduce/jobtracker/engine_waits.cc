@@ -22,6 +22,17 @@ std::string NeedsText(const WaitingJob& tasks) {
   return SlotsText(tasks.slots, tasks.kind) + (tasks.memory == 0 ? "" : " and " + FormatBytes(tasks.memory) + " of memory");
 }
 
+// A debt is named if it is more than a slot for a few seconds.
+std::string DebtText(const ShareNode& job, Lane lane) {
+  constexpr double kNamedDebtSeconds = 5;
+  for (const auto& [node, name] :
+       {std::pair<const ShareNode*, const char*>{&job.queue(), "its queue"}, {job.parent, "its user"}, {&job, "it"}}) {
+    if (node->in(lane).debt_seconds > kNamedDebtSeconds)
+      return std::string("; others come first, because ") + name + " has recently had more than a fair share";
+  }
+  return {};
+}
+
 // How many tasks fit now, beside the streams, and into the empty cluster.
 struct FittingTasks {
   uint64_t now = 0, beside_streams = 0, when_empty = 0;
@@ -74,7 +85,7 @@ std::string Engine::WhyNoTrackerServes() const {
   for (const auto& [name, tracker] : trackers_.all()) {
     if (TakesTasks(tracker)) continue;
     ++counts[!tracker.alive                   ? "dead"
-             : table_.drains().contains(name) ? "draining"
+             : table_.drains().contains(name) ? "drained or draining"
              : tracker.has_no_disk            ? "without a usable disk"
              : tracker.suspect                ? "not answering"
                                               : "set aside"];
@@ -99,7 +110,8 @@ std::string Engine::WhyStreamWaits(const JobRun& run) const {
   }
   if (fitting.when_empty + claim.running < all) {
     return needs + ", but the whole cluster has room for " + std::to_string(fitting.when_empty) + WhyNoTrackerServes() +
-           "; lower its parallelism, or add slots";
+           (slots_.all().size() < trackers_.all().size() ? "; bring them back, or lower" : "; add slots, or lower") +
+           " its parallelism";
   }
   if (!FitsQueueMaximum(*run.share, Lane::kMaps, claim.waiting)) {
     return needs + ", which would take its queue " + queue.rules.name + " above its maximum of " +
@@ -121,7 +133,8 @@ std::string Engine::WhyTasksWait(const JobRun& run, TaskKind kind) const {
   if (fitting.when_empty == 0) return needs + ", and no TaskTracker in service is that large" + WhyNoTrackerServes();
   const std::string holders = DescribeHolders(run, kind, nullptr) + WhyNoTrackerServes();
   if (fitting.beside_streams == 0) return needs + ", and streams leave no TaskTracker that much" + holders;
-  if (fitting.now == 0) return needs + ", and no TaskTracker has that much free" + holders;
+  if (fitting.now == 0)
+    return needs + ", and no TaskTracker has that much free" + holders + DebtText(*run.share, run.LaneOf(kind));
   if (!run.unwanted.empty() || !run.pending.all_avoids().empty()) {
     return needs + " on a TaskTracker where the job has not failed, and waits up to " +
            FormatDuration(RetryPatience(run.job->failed_attempts)) + " for one" + holders;

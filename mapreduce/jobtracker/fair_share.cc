@@ -45,7 +45,8 @@ Status SetRule(std::string_view rule, Queue* queue) {
       (name == "max" && ParseNumber(value, &queue->max_slots) && queue->max_slots > 0);
   if (known) return OkStatus();
   return InvalidArgument("\"" + std::string(rule) + "\" is no rule for the queue " + queue->name +
-                         "; write weight=NUMBER, min=SLOTS or max=SLOTS, for example prod:weight=3,min=4,max=20");
+                         "; write weight=NUMBER (above 0, up to a million), min=SLOTS or max=SLOTS (at least 1), for example "
+                         "prod:weight=3,min=4,max=20");
 }
 
 }  // namespace

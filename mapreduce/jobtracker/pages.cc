@@ -51,7 +51,7 @@ observe::Counter& EndedJobs(observe::Metrics& metrics, const char* outcome) {
 }  // namespace
 
 std::string StatusJson(const Engine& engine, uint64_t epoch, int64_t wall_ms, const Viewer& viewer) {
-  const auto aside = engine.trackers().SetAside(wall_ms);
+  const auto aside = engine.trackers().SetAside(wall_ms, engine.table().drains());
   return JsonObject([&](JsonWriter& json) {
     json.Add("service", "jobtracker", "epoch", epoch, "waiting_for_trackers", engine.waiting_for_trackers());
     json.Array("jobs", [&] {
@@ -86,7 +86,7 @@ JobListing ListJobs(const Engine& engine, int64_t wall_ms, const JobSearch& sear
                             engine.ProgressOf(job, TaskKind::kReduce), engine.running().CountOfJob(job.id),
                             viewer.MaySee(job.spec.user)});
   }
-  const auto aside = engine.trackers().SetAside(wall_ms);
+  const auto aside = engine.trackers().SetAside(wall_ms, engine.table().drains());
   for (const auto& [name, tracker] : engine.trackers().all()) {
     listing.trackers.push_back(ListTracker(engine, tracker, aside.contains(name), wall_ms));
   }

@@ -129,7 +129,7 @@ void FillAttemptsPage(const Engine& engine, const Job& job, const TaskId& first,
 }
 
 void FillTrackers(const Engine& engine, int64_t wall_ms, wire::ClusterStatusReply::Builder to) {
-  const auto aside = engine.trackers().SetAside(wall_ms);
+  const auto aside = engine.trackers().SetAside(wall_ms, engine.table().drains());
   auto list = to.initTrackers(static_cast<unsigned>(engine.trackers().all().size()));
   unsigned next = 0;
   for (const auto& [name, tracker] : engine.trackers().all()) {

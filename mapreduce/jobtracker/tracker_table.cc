@@ -62,12 +62,15 @@ void TrackerTable::RecallFailure(std::string_view name, const std::string& job, 
   if (recent.size() > kRememberedFailures) recent.erase(recent.begin());
 }
 
-std::set<std::string, std::less<>> TrackerTable::SetAside(int64_t wall_ms) const {
+std::set<std::string, std::less<>> TrackerTable::SetAside(int64_t wall_ms, const Drains& drains) const {
+  if (recent_failures_.empty()) return {};
+  const auto serves = [&drains](const Tracker& one) { return one.alive && !one.has_no_disk && !drains.contains(one.name); };
+  const auto alive =
+      static_cast<size_t>(std::ranges::count_if(trackers_, [&](const auto& named) { return serves(named.second); }));
   std::vector<std::pair<size_t, std::string_view>> failing;
-  const size_t alive = alive_;
   size_t failures = 0;
   for (const auto& [name, recent] : recent_failures_) {
-    if (FindAlive(name) == nullptr) continue;
+    if (Find(name) == nullptr || !serves(*Find(name))) continue;
     size_t count = 0;
     std::set<std::string_view> jobs;
     for (auto failure = recent.upper_bound(wall_ms - kSetAsideForMs); failure != recent.end(); ++failure) {

@@ -18,6 +18,7 @@
 #include <vector>
 
 #include "common/base/clock.h"
+#include "mapreduce/jobtracker/state/entry.h"
 #include "mapreduce/protocol/ids.h"
 
 namespace tusk::mr::jobtracker {
@@ -60,8 +61,9 @@ class TrackerTable {
   void CountFailure(std::string_view name, const std::string& job, int64_t wall_ms);
   // Remembers a failure that an earlier leader saw. The tracker need not have registered yet.
   void RecallFailure(std::string_view name, const std::string& job, int64_t wall_ms);
-  // Alive, but to be given nothing; never more than half of those that live.
-  std::set<std::string, std::less<>> SetAside(int64_t wall_ms) const;
+  void ForgetFailures(const std::string& name) { recent_failures_.erase(name); }
+  // Alive, but to be given nothing. They are never more than half of those that live, have a disk and are not draining.
+  std::set<std::string, std::less<>> SetAside(int64_t wall_ms, const Drains& drains = {}) const;
   // Marks them dead and names them.
   std::vector<std::string> TakeDead(TimePoint now);
 

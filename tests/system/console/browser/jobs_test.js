@@ -53,7 +53,7 @@ test('the pages say why a job waits, and which TaskTrackers are drained', async 
   const ended = new Promise((resolve) => { client.on('exit', resolve); });
   try {
     const page = await session.open(`${jobs}/`);
-    const row = page.getByRole('row', { name: /patient.*waits.*no TaskTracker takes tasks; 3 TaskTrackers are draining/ });
+    const row = page.getByRole('row', { name: /patient.*waits.*no TaskTracker takes tasks; 3 TaskTrackers are drained/ });
     await row.waitFor();
     await page.getByRole('row', { name: /^node2 drained/ }).waitFor();
     await assertAccessible(page, 'a job that waits');

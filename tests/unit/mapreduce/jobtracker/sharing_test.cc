@@ -150,7 +150,7 @@ TEST_F(Sharing, ADrainKillsAtItsDeadlineAndOutlivesRestarts) {
   EXPECT_FALSE(Progress("node0").is_drained) << "it has not reported yet";
   instance_of[0] = 2;
   Register(0);
-  EXPECT_EQ(Why(id), "no TaskTracker takes tasks; 1 TaskTracker is draining");
+  EXPECT_EQ(Why(id), "no TaskTracker takes tasks; 1 TaskTracker is drained or draining");
   Do(engine->EndDrain("node0"));
   EXPECT_EQ(Running(id), 1u);
 }
@@ -195,6 +195,21 @@ TEST_F(Sharing, ATrackerFollowsItsDataNodeOutOfServiceAndBack) {
   Do(engine->OrderDrain("node1", std::nullopt, clock.WallMillis()));
   EXPECT_EQ(follow({{"node0", "host0", true}, {"node1", "host1", true}}), 1u);
   EXPECT_TRUE(table.drains().contains("node1")) << "an operator has drained it";
+}
+
+TEST_F(Sharing, TheLastTrackerInServiceIsNotSetAsideAndUndrainForgives) {
+  for (const int node : {0, 1}) Register(node);
+  Do(engine->OrderDrain("node1", std::nullopt, clock.WallMillis()));
+  for (int jobs = 0; jobs < 2; ++jobs) {
+    const std::string id = SubmitAs("ann", SpecOf(1, 0));
+    for (uint32_t attempt = 0; attempt < 4; ++attempt) Report(0, {{id, TaskKind::kMap, 0}, attempt}, State::kFailed);
+    EXPECT_EQ(job(id).phase, JobPhase::kFailed);
+  }
+  Do(engine->EndDrain("node1"));
+  const std::string id = SubmitAs("bob", SpecOf(4, 0));
+  EXPECT_EQ(Running(id), 2u);
+  Do(engine->EndDrain("node0"));
+  EXPECT_EQ(Running(id), 4u);
 }
 
 TEST_F(Sharing, MapsOnAFailedDiskRunAgainWithoutCountingAsFailures) {
