@@ -120,6 +120,11 @@ class Plan {
     return ++it->second.failures >= kFailuresBeforeReport;
   }
 
+  void ForgetFailures(const Job& job) {
+    std::lock_guard lock(mutex_);
+    hosts_[{job.host, job.port}].failures = 0;
+  }
+
   void Release(const Job& job, bool failed) {
     std::lock_guard lock(mutex_);
     MapHost& host = hosts_[{job.host, job.port}];
@@ -227,6 +232,9 @@ void FetchLoop(const TaskEnvironment& env, const KeyRange& range, Plan& plan, Se
             map.map, map.attempt, "cannot fetch from " + job->host + ":" + std::to_string(job->port) + ": " + why.message()));
       }
     }
+    // A damaged segment ends its request, but says nothing about the host, which may have many more of them.
+    const auto is_damaged = [](const auto& refusal) { return refusal.second.code() == Code::kCorruption; };
+    if (std::ranges::any_of(receiver.refused, is_damaged)) plan.ForgetFailures(*job);
     plan.Release(*job, !receiver.refused.empty());
     store.Signal();
   }

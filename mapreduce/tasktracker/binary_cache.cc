@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <filesystem>
 
 #include "common/base/try.h"
 #include "mapreduce/protocol/sha256.h"
@@ -37,7 +38,13 @@ Status BinaryCache::With(dfs::FileSystem& fs, const std::string& dfs_path, const
   const std::string name = digest + "-" + user.HexDigest();
   const std::string path = folder_ + "/" + name;
   const std::lock_guard lock(mutex_);
-  const auto known = std::ranges::find(recent_, name, &Entry::name);
+  auto known = std::ranges::find(recent_, name, &Entry::name);
+  // An operator who needs space, or a cleaner of old files, may have deleted it.
+  if (known != recent_.end() && ::access(path.c_str(), F_OK) != 0) {
+    bytes_ -= known->bytes;
+    recent_.erase(known);
+    known = recent_.end();
+  }
   if (known == recent_.end()) {
     TUSK_ASSIGN(const uint64_t bytes, Download(fs, dfs_path, digest, path));
     recent_.push_front({name, bytes});
@@ -53,15 +60,12 @@ Status BinaryCache::With(dfs::FileSystem& fs, const std::string& dfs_path, const
   return use(path);
 }
 
-void BinaryCache::Clear() {
-  const std::lock_guard lock(mutex_);
-  recent_.clear();
-  bytes_ = 0;
-}
-
 Result<uint64_t> BinaryCache::Download(dfs::FileSystem& fs, const std::string& dfs_path, const std::string& digest,
                                        const std::string& to) const {
   TUSK_ASSIGN(auto in, fs.Open(dfs_path));
+  // The error of the open says more.
+  std::error_code ignored;
+  std::filesystem::create_directories(folder_, ignored);
   const std::string partial = to + ".tmp";
   const int fd = ::open(partial.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0755);
   if (fd < 0) return FromErrno(errno, "cannot create " + partial);

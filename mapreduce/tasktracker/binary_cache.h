@@ -24,8 +24,6 @@ class BinaryCache {
   // Calls `use` with the local path while the file certainly is there. kCorruption: the DFS file has another digest.
   Status With(dfs::FileSystem& fs, const std::string& dfs_path, const std::string& digest,
               const std::function<Status(const std::string& path)>& use);
-  // Forgets the files, which were deleted with their directory.
-  void Clear();
 
  private:
   struct Entry {

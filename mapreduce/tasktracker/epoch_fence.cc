@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <optional>
 
 #include "common/base/try.h"
 
@@ -50,14 +51,27 @@ EpochFence::EpochFence(storage::Disk& disk, Directories directories, uint64_t ep
     : disk_(disk), directories_(std::move(directories)), raised_(std::move(raised)), highest_(epoch), durable_(epoch) {}
 
 Result<std::unique_ptr<EpochFence>> EpochFence::Open(storage::Disk& disk, Directories directories, std::function<void()> raised) {
-  uint64_t highest = 0;
+  std::optional<uint64_t> best;
+  std::vector<std::string> damaged;
+  Status damage;
   for (const std::string& directory : directories()) {
     const std::string path = storage::JoinPath(directory, kEpochFileName);
     if (disk.Stat(path).status().code() == Code::kNotFound) continue;
-    TUSK_ASSIGN(const std::string text, storage::ReadFile(disk, path, kMaxEpochFileBytes));
-    const Result<uint64_t> epoch = ParseEpochFile(text);
-    if (!epoch.ok()) return Corruption(path + " is damaged: " + epoch.status().message() + "; delete it, and start again");
-    highest = std::max(highest, *epoch);
+    const Result<std::string> text = storage::ReadFile(disk, path, kMaxEpochFileBytes);
+    const Result<uint64_t> epoch = text.ok() ? ParseEpochFile(*text) : Result<uint64_t>(text.status());
+    if (epoch.ok()) {
+      best = std::max(best.value_or(0), *epoch);
+      continue;
+    }
+    damaged.push_back(path);
+    damage = text.ok() ? Corruption(path + " is damaged: " + epoch.status().message() + "; delete it, and start again")
+                       : text.status();
+  }
+  if (!best) TUSK_TRY(damage);
+  const uint64_t highest = best.value_or(0);
+  for (const std::string& path : damaged) {
+    const Status replaced = storage::WriteFileAtomically(disk, path, EpochFileText(highest));
+    LOG(WARNING) << path << " cannot be read; replacing it with the copy of another disk: " << replaced;
   }
   // The last process may have ended between its write and its sync.
   TUSK_TRY(StoreEpochOnAny(disk, directories(), highest));

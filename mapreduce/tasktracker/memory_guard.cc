@@ -4,7 +4,6 @@
 #include <map>
 
 #include "common/base/units.h"
-#include "mapreduce/tasktracker/memory_usage.h"
 
 namespace tusk::mr::tasktracker {
 namespace {
@@ -16,13 +15,12 @@ constexpr std::chrono::seconds kRecentKernelKill{3};
 constexpr uint64_t kLeastMemoryGrowth = 16 * kMiB;
 
 std::map<AttemptId, uint64_t> MeasureUnlimitedTasks(const std::vector<TaskProcess>& processes) {
-  std::map<pid_t, std::map<pid_t, uint64_t>> hosts;
+  const auto trees = ListProcessesOfTasks(processes);
   std::map<AttemptId, uint64_t> bytes;
   for (const TaskProcess& process : processes) {
-    const auto [host, is_new] = hosts.try_emplace(process.host);
-    if (is_new) host->second = ReadMemoryOfProcessTrees(process.host);
     // A limit may apply to each process of a task, so that all of them together can exceed it.
-    if (const uint64_t used = host->second[process.pid]; used > process.memory_limit) bytes[process.attempt] = used;
+    if (const uint64_t used = MeasureMemory(trees.at(process.attempt)); used > process.memory_limit)
+      bytes[process.attempt] = used;
   }
   return bytes;
 }

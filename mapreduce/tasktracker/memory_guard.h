@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "common/runtime/worker_pool.h"
+#include "mapreduce/tasktracker/process_usage.h"
 #include "mapreduce/tasktracker/resource_policy.h"
-#include "mapreduce/tasktracker/runner.h"
 
 namespace tusk::mr::tasktracker {
 

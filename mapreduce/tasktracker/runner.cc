@@ -229,11 +229,7 @@ void Runner::ListProcesses(std::vector<TaskProcess>& processes) const {
 Task<Status> Runner::Reset() {
   CHECK(jobs_.empty());
   idle_.Sweep(TimePoint::max());
-  co_return co_await pool_.Run([this] {
-    cache_.Clear();
-    sent_cache_.Clear();
-    return files_.Reset();
-  });
+  co_return co_await pool_.Run([this] { return files_.Reset(); });
 }
 
 void Runner::KillProcess(const AttemptId& id) {

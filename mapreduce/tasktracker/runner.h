@@ -20,17 +20,11 @@
 #include "mapreduce/tasktracker/idle_hosts.h"
 #include "mapreduce/tasktracker/job_files.h"
 #include "mapreduce/tasktracker/job_trackers.h"
+#include "mapreduce/tasktracker/process_usage.h"
 #include "mapreduce/tasktracker/task_host.h"
 #include "mapreduce/tasktracker/task_isolation.h"
 
 namespace tusk::mr::tasktracker {
-
-struct TaskProcess {
-  AttemptId attempt;
-  // `pid` is the id in the namespace of the host.
-  pid_t host = -1, pid = -1;
-  uint64_t memory_limit = 0;  // 0: none
-};
 
 class Runner {
  public:

@@ -100,16 +100,40 @@ void TaskDisks::KillProcess(const AttemptId& id) {
   if (Disk* disk = DiskOf(id)) disk->runner->KillProcess(id);
 }
 
-// With less room than that, a task that is too large for all disks would go from one to another for ever.
-bool TaskDisks::HasOtherDiskFor(const Disk& disk, uint64_t bytes) const {
-  return std::ranges::any_of(disks_, [&](const auto& other) { return other.get() != &disk && other->room() > 2 * bytes; });
+// The disk would be full without it too, or another has clearly more room. With less, a task that is too large for all disks would
+// go from one to another for ever.
+bool TaskDisks::IsExcused(const Disk& disk, uint64_t bytes) const {
+  const auto has_room = [&](const auto& other) { return other.get() != &disk && other->room() > 2 * bytes; };
+  return disk.available + bytes <= disk.reserve || std::ranges::any_of(disks_, has_room);
+}
+
+Task<std::map<AttemptId, uint64_t>> TaskDisks::Measure(Disk* disk, std::vector<AttemptId> attempts) {
+  std::vector<TaskProcess> tasks;
+  disk->runner->ListProcesses(tasks);
+  std::map<AttemptId, uint64_t> used;
+  const auto measure = [disk, &attempts, &tasks, &used] {
+    auto processes = ListProcessesOfTasks(tasks);
+    for (const AttemptId& id : attempts)
+      used[id] = disk->files.MeasureAttempt(id) + MeasureUnlinkedFiles(processes[id], disk->files.root());
+    return OkStatus();
+  };
+  // If the pool refuses, nothing is measured, and no limit seems exceeded.
+  static_cast<void>(co_await disk->checker.Run(measure));
+  co_return used;
 }
 
 Task<void> TaskDisks::Fail(AttemptId id, std::string message) {
   Disk* const disk = DiskOf(id);
-  if (disk != nullptr && !disk->has_failed) co_await Probe(disk, true);
-  if (disk != nullptr && disk->room() == 0 && HasOtherDiskFor(*disk, 0)) {
-    Kill(id, "it runs again on another disk, because " + disk->files.root() + " is full: " + message);
+  bool is_excused = false;
+  if (disk != nullptr && !disk->has_failed) {
+    // The probe comes second, so that files which are deleted in between do not make the attempt seem innocent.
+    const std::vector<AttemptId> own{id};
+    std::map<AttemptId, uint64_t> used = co_await Measure(disk, own);
+    co_await Probe(disk, true);
+    is_excused = disk->room() == 0 && IsExcused(*disk, used[id]);
+  }
+  if (is_excused) {
+    Kill(id, "it runs again, because " + disk->files.root() + " is full: " + message);
   } else if (context_->table.Fail(id, std::move(message))) {
     context_->news();
   }
@@ -192,14 +216,8 @@ Task<void> TaskDisks::Probe(Disk* disk, bool with_write) {
 Task<void> TaskDisks::EnforceLimits(Disk* disk) {
   const TimePoint begin = context_->clock.Now();
   if (disk->room() > 0 && begin < disk->next_measurement) co_return;
-  std::map<AttemptId, uint64_t> used;
-  for (const AttemptId& id : RunningOn(*disk)) used[id] = 0;
-  const auto measure = [disk, &used] {
-    for (auto& [id, bytes] : used) bytes = disk->files.MeasureAttempt(id);
-    return OkStatus();
-  };
-  const Status measured = co_await disk->checker.Run(measure);
-  if (!measured.ok()) co_return;
+  const std::vector<AttemptId> running = RunningOn(*disk);
+  const std::map<AttemptId, uint64_t> used = co_await Measure(disk, running);
   const TimePoint now = context_->clock.Now();
   const Duration interval = options_.task_bytes != 0 ? Duration() : kDiskMeasurementInterval;
   disk->next_measurement = now + std::max(interval, kMeasurementPauseFactor * (now - begin));
@@ -213,7 +231,7 @@ Task<void> TaskDisks::EnforceLimits(Disk* disk) {
   if (disk->room() > 0 || !grower) co_return;
   const std::string what = "used " + FormatBytes(grower->bytes) + " of local disk and was killed, because " + disk->files.root() +
                            " had only " + FormatBytes(disk->available) + " left";
-  if (HasOtherDiskFor(*disk, grower->bytes)) {
+  if (IsExcused(*disk, grower->bytes)) {
     Kill(grower->attempt, what + "; it runs again");
   } else {
     Abort(grower->attempt, what + "; use more tasks, compress the map output, or add disks");

@@ -50,7 +50,7 @@ class TaskDisks {
   void Kill(const AttemptId& id, const std::string& reason);
   void Abort(const AttemptId& id, const std::string& message);
   void KillProcess(const AttemptId& id);
-  // An attempt has failed by itself. That does not count if its disk has failed, or is full while another has room.
+  // An attempt has failed by itself. That does not count if its disk has failed, or is full through no fault of its own.
   Task<void> Fail(AttemptId id, std::string message);
   void SetPacked(const AttemptId& id, uint32_t pack, uint64_t begin);
   // Returns when no process of the job is left, and its files are deleted.
@@ -91,8 +91,10 @@ class TaskDisks {
   explicit TaskDisks(Options options) : options_(std::move(options)) {}
   Disk* DiskOf(const AttemptId& id) const;
   std::vector<AttemptId> RunningOn(const Disk& disk) const;
-  bool HasOtherDiskFor(const Disk& disk, uint64_t bytes) const;
+  // Whether an attempt with so much on a full disk is killed without counting as a failure.
+  bool IsExcused(const Disk& disk, uint64_t bytes) const;
   Task<void> Probe(Disk* disk, bool with_write);
+  Task<std::map<AttemptId, uint64_t>> Measure(Disk* disk, std::vector<AttemptId> attempts);
   Task<void> CheckDisk(Disk* disk);
   Task<void> EnforceLimits(Disk* disk);
   void GiveUp(Disk& disk, const std::string& why);

@@ -12,7 +12,7 @@
 #include "common/net/message_stream.h"
 #include "common/process/exit_status.h"
 #include "mapreduce/protocol/tasktracker.capnp.h"
-#include "mapreduce/tasktracker/memory_usage.h"
+#include "mapreduce/tasktracker/process_usage.h"
 
 namespace tusk::mr::tasktracker {
 namespace {

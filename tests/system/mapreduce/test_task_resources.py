@@ -1,4 +1,5 @@
 """A TaskTracker with small disks and little memory of its own. It is the only one that takes tasks."""
+import collections
 import contextlib
 import os
 import shutil
@@ -77,14 +78,41 @@ def test_a_full_disk_gets_no_tasks(cluster, tmp_path):
         assert "b/tasks is full" in trackers(cluster)[tmp_path.name]["disk_problem"]
 
 
-WRITE_FOR_EVER = "while head -c 2000000 /dev/zero >>scratch; do sleep 0.1; done"
+def test_a_deleted_cache_is_filled_again(cluster, tmp_path):
+    with tracker(cluster, tmp_path) as disks:
+        for name in ("cached", "fetched_again"):
+            status = ShellJob(cluster, name, "cat", maps=2).wait()
+            assert (status["state"], status["failed_attempts"]) == ("SUCCEEDED", 0)
+            for disk in disks:
+                shutil.rmtree(disk / "cache")
 
 
+def test_many_damaged_map_outputs_are_made_again(cluster, tmp_path):
+    """If each cost the reducer a longer pause, they would take minutes."""
+    with tracker(cluster, tmp_path) as disks:
+        command = f'read number; while [ "$number" = 39 ] && [ ! -e {tmp_path}/gate ]; do sleep 0.1; done; seq 100000'
+        job = ShellJob(cluster, "damaged", command, "--set", "mapreduce.speculation=false", maps=40, reducers=1)
+        wait_until(lambda: job.status()["maps_done"] == 39, "the maps")
+        for output in [file for disk in disks for file in disk.glob("jobs/*/**/*.seg")]:
+            with output.open("r+b") as file:
+                for offset in range(200_000, output.stat().st_size - 100_000, 300_000):
+                    os.pwrite(file.fileno(), b"XXXXXXXX", offset)
+        cluster.tusk("job", "kill", next(attempt["id"] for attempt in job.status()["attempts"] if "_r_" in attempt["id"]))
+        (tmp_path / "gate").touch()
+        status = job.wait()
+        assert status["state"] == "SUCCEEDED" and status["failed_attempts"] >= 39
+        assert collections.Counter(job.lines()) == {str(number): 40 for number in range(1, 100_001)}
+
+
+WRITE_FOR_EVER = "while head -c 2000000 /dev/zero >&3; do sleep 0.1; done"
+
+
+@pytest.mark.parametrize("opening", ["exec 3>scratch", "exec 3>scratch; rm scratch"])
 @pytest.mark.parametrize("setting, message", [("task_disk_bytes", "more than the 50 M of tasktracker.task_disk_bytes"), ("reserved_bytes", "had only")])
-def test_a_task_that_writes_without_end_is_ended_and_its_files_are_deleted(cluster, tmp_path, setting, message):
+def test_a_task_that_writes_without_end_is_ended_and_its_files_are_deleted(cluster, tmp_path, setting, message, opening):
     with tracker(cluster, tmp_path, {f"tasktracker.{setting}": "50m" if setting == "task_disk_bytes" else "120m"}) as disks:
-        bystander = ShellJob(cluster, f"beside_{setting}", f"while [ ! -e {tmp_path}/gate ]; do sleep 0.1; done")
-        status = ShellJob(cluster, setting, WRITE_FOR_EVER, "--set", "mapreduce.max_attempts=2").wait()
+        bystander = ShellJob(cluster, f"beside_{tmp_path.name}", f"while [ ! -e {tmp_path}/gate ]; do sleep 0.1; done")
+        status = ShellJob(cluster, tmp_path.name, f"{opening}; {WRITE_FOR_EVER}", "--set", "mapreduce.max_attempts=2").wait()
         assert status["state"] == "FAILED" and message in status["failure"], status
         wait_until(lambda: all(shutil.disk_usage(disk).used < 40 << 20 for disk in disks), "free disks")
         (tmp_path / "gate").touch()

@@ -1,10 +1,14 @@
-#include "mapreduce/tasktracker/memory_usage.h"
+#include "mapreduce/tasktracker/process_usage.h"
+
+#include <sys/stat.h>
+#include <sys/statvfs.h>
 
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <iterator>
+#include <set>
 #include <sstream>
 #include <string>
 #include <vector>
@@ -64,15 +68,45 @@ std::optional<MemoryRoom> ReadRoomOfGroup(const std::string& group, bool is_vers
   return MemoryRoom{limit - std::min(limit, used - std::min(used, reclaimable)), limit};
 }
 
+std::string ProcPath(pid_t pid) { return "/proc/" + std::to_string(pid); }
+
+pid_t IdInOwnNamespace(pid_t pid) {
+  const std::string status = ReadKernelFile(ProcPath(pid) + "/status");
+  for (size_t column = 1; const auto id = observe::ProcNumber(status, "NSpid:", column); ++column) pid = static_cast<pid_t>(*id);
+  return pid;
+}
+
 std::vector<pid_t> ChildrenOfProcess(pid_t pid) {
   std::vector<pid_t> children;
   std::error_code error;
-  for (std::filesystem::directory_iterator thread("/proc/" + std::to_string(pid) + "/task", error), end; !error && thread != end;
+  for (std::filesystem::directory_iterator thread(ProcPath(pid) + "/task", error), end; !error && thread != end;
        thread.increment(error)) {
     std::ifstream list(thread->path() / "children");
     children.insert(children.end(), std::istream_iterator<pid_t>(list), {});
   }
   return children;
+}
+
+// Returns the upper descendants of `host`, each with all its own, by its id in its own namespace.
+std::map<pid_t, std::vector<pid_t>> ListProcessTrees(pid_t host) {
+  // Tasks are the children of the host, which a sandbox or a script may have started as a child of its own.
+  constexpr size_t kMaxDepthOfTasks = 3;
+  struct Found {
+    pid_t pid = 0;
+    std::vector<pid_t> roots{};
+  };
+  std::map<pid_t, std::vector<pid_t>> trees;
+  std::vector<Found> left{{host}};
+  for (size_t seen = 0; !left.empty() && seen < kMaxMeasuredProcesses; ++seen) {
+    const Found parent = std::move(left.back());
+    left.pop_back();
+    for (const pid_t child : ChildrenOfProcess(parent.pid)) {
+      Found& found = left.emplace_back(Found{child, parent.roots});
+      if (found.roots.size() < kMaxDepthOfTasks) found.roots.push_back(IdInOwnNamespace(child));
+      for (const pid_t root : found.roots) trees[root].push_back(child);
+    }
+  }
+  return trees;
 }
 
 }  // namespace
@@ -98,34 +132,56 @@ uint64_t CountOutOfMemoryKills() {
   return FieldOf(events.empty() ? ReadKernelFile("/proc/vmstat") : events, "oom_kill");
 }
 
-std::map<pid_t, uint64_t> ReadMemoryOfProcessTrees(pid_t host) {
-  struct Found {
-    pid_t pid = 0;
-    size_t parent = 0;
-    pid_t own_pid = 0;
-    uint64_t bytes = 0;
-  };
-  std::vector<Found> found{{host}};
-  for (size_t at = 0; at < found.size() && at < kMaxMeasuredProcesses; ++at) {
-    const std::string status = ReadKernelFile("/proc/" + std::to_string(found[at].pid) + "/status");
-    found[at].bytes = (FieldOf(status, "RssAnon:") + FieldOf(status, "RssShmem:") + FieldOf(status, "VmSwap:")) * kKiB;
-    for (size_t column = 1; const auto id = observe::ProcNumber(status, "NSpid:", column); ++column) {
-      found[at].own_pid = static_cast<pid_t>(*id);
+std::map<AttemptId, std::vector<pid_t>> ListProcessesOfTasks(std::span<const TaskProcess> tasks) {
+  std::map<pid_t, std::map<pid_t, std::vector<pid_t>>> hosts;
+  std::map<AttemptId, std::vector<pid_t>> processes;
+  for (const TaskProcess& task : tasks) {
+    const auto [host, is_new] = hosts.try_emplace(task.host);
+    if (is_new) host->second = ListProcessTrees(task.host);
+    processes[task.attempt] = host->second[task.pid];
+  }
+  return processes;
+}
+
+uint64_t MeasureMemory(std::span<const pid_t> processes) {
+  uint64_t bytes = 0;
+  for (const pid_t pid : processes) {
+    const std::string status = ReadKernelFile(ProcPath(pid) + "/status");
+    bytes += (FieldOf(status, "RssAnon:") + FieldOf(status, "RssShmem:") + FieldOf(status, "VmSwap:")) * kKiB;
+  }
+  if (processes.empty()) return bytes;
+  const std::string shared = ProcPath(processes.front()) + "/root/dev/shm";
+  struct stat theirs {
+  }, ours{};
+  struct statvfs space {};
+  const bool is_private = ::stat(shared.c_str(), &theirs) == 0 && ::stat("/dev/shm", &ours) == 0 && theirs.st_dev != ours.st_dev;
+  if (!is_private || ::statvfs(shared.c_str(), &space) != 0) return bytes;
+  // Mapped files are in both figures.
+  return std::max<uint64_t>(bytes, (space.f_blocks - space.f_bfree) * space.f_frsize);
+}
+
+uint64_t MeasureUnlinkedFiles(std::span<const pid_t> processes, const std::string& directory) {
+  constexpr uint64_t kBlockOfStatBytes = 512;
+  struct stat disk {};
+  if (::stat(directory.c_str(), &disk) != 0) return 0;
+  std::set<ino_t> seen;
+  uint64_t bytes = 0;
+  for (const pid_t pid : processes) {
+    std::error_code error;
+    for (std::filesystem::directory_iterator open(ProcPath(pid) + "/fd", error), end; !error && open != end;
+         open.increment(error)) {
+      struct stat file {};
+      if (::stat(open->path().c_str(), &file) != 0 || file.st_dev != disk.st_dev || file.st_nlink != 0) continue;
+      if (seen.insert(file.st_ino).second) bytes += static_cast<uint64_t>(file.st_blocks) * kBlockOfStatBytes;
     }
-    for (const pid_t child : ChildrenOfProcess(found[at].pid)) found.push_back({child, at});
   }
-  std::map<pid_t, uint64_t> trees;
-  for (size_t at = found.size() - 1; at > 0; --at) {
-    found[found[at].parent].bytes += found[at].bytes;
-    trees[found[at].own_pid] = found[at].bytes;
-  }
-  return trees;
+  return bytes;
 }
 
 void PreferForOutOfMemoryKill(pid_t pid) {
   std::vector<pid_t> processes = ChildrenOfProcess(pid);
   processes.push_back(pid);
-  for (const pid_t process : processes) std::ofstream("/proc/" + std::to_string(process) + "/oom_score_adj") << "1000";
+  for (const pid_t process : processes) std::ofstream(ProcPath(process) + "/oom_score_adj") << "1000";
 }
 
 }  // namespace tusk::mr::tasktracker
