@@ -23,6 +23,11 @@ class StoragePolicyTest : public ClusterTest {
     for (const auto& node : file->blocks[0].locations) count += node.storage == storage ? 1 : 0;
     return count;
   }
+  // A file can be closed before its last replica is reported.
+  void AwaitReports(const std::string& path) {
+    EXPECT_TRUE(
+        Eventually([&] { return On(StorageType::kDisk, path) + On(StorageType::kSsd, path) == 3; }, std::chrono::seconds(20)));
+  }
   // How many data files of the block there are below the nodes' folders of this type.
   size_t FilesIn(const std::string& type, const std::string& path) {
     const auto file = fs().Locate(path);
@@ -44,10 +49,11 @@ TEST_F(StoragePolicyTest, FilesLieWhereTheirPolicySays) {
   Write("/plain", Content(1, 300'000));
   Write("/fast/file", Content(2, 300'000));
   Write("/fast/small", "a packed block");
-  EXPECT_EQ(On(StorageType::kDisk, "/plain"), 3u);
   EXPECT_EQ(FilesIn("DISK", "/plain"), 3u);
-  EXPECT_EQ(On(StorageType::kSsd, "/fast/file"), 3u);
   EXPECT_EQ(FilesIn("SSD", "/fast/file"), 3u);
+  for (const char* path : {"/plain", "/fast/file", "/fast/small"}) AwaitReports(path);
+  EXPECT_EQ(On(StorageType::kDisk, "/plain"), 3u);
+  EXPECT_EQ(On(StorageType::kSsd, "/fast/file"), 3u);
   EXPECT_EQ(On(StorageType::kSsd, "/fast/small"), 3u);
   EXPECT_EQ(Read("/fast/file"), Content(2, 300'000));
   EXPECT_EQ(Read("/fast/small"), "a packed block");
@@ -58,6 +64,7 @@ TEST_F(StoragePolicyTest, SatisfyMovesWhatLiesElsewhere) {
   Write("/small", "a packed block");
   ASSERT_TRUE(fs().Rename("/file", "/fast/file").ok());
   ASSERT_TRUE(fs().Rename("/small", "/fast/small").ok());
+  AwaitReports("/fast/file");
   EXPECT_EQ(On(StorageType::kDisk, "/fast/file"), 3u) << "a rename moves no bytes";
   ASSERT_TRUE(fs().SatisfyStoragePolicy("/fast").ok());
   EXPECT_TRUE(Eventually([&] { return On(StorageType::kSsd, "/fast/file") == 3 && On(StorageType::kSsd, "/fast/small") == 3; },
