@@ -5,6 +5,7 @@
 
 #include "common/base/json_writer.h"
 #include "common/cli/command_line.h"
+#include "common/cli/duration_flag.h"
 #include "common/process/installation.h"
 #include "mapreduce/client/history_text.h"
 #include "mapreduce/client/http_get.h"
@@ -278,9 +279,9 @@ class Parser {
     CLI::App* drain = Add("drain", "Give TaskTrackers no more tasks, and wait until they can be stopped", Drain,
                           "Example: tusk job drain node3 --timeout 30m");
     drain->add_option("trackers", flags.trackers, "Their names")->required();
-    drain->add_option_function<std::string>(
-        "--timeout", [&flags](const std::string& text) { flags.timeout = text; },
-        "Kill the tasks that still run after this time; default: jobtracker.drain_timeout");
+    cli::AddDuration(*drain, "--timeout", flags.timeout_seconds, cli::kInSeconds,
+                     "Kill the tasks that still run after this time, instead of jobtracker.drain_timeout")
+        ->check(CLI::Range(int64_t{0}, int64_t{INT32_MAX}));
     drain->add_flag("--no-wait", flags.no_wait, "Return at once");
     CLI::App* undrain =
         Add("undrain", "Give TaskTrackers that are drained or set aside tasks again", Undrain, "Example: tusk job undrain node3");

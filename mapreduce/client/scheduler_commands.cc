@@ -80,12 +80,7 @@ void PrintQueues(wire::QueuesReply::Reader reply) {
 }
 
 Status OrderDrains(const config::Config& config, const SchedulerFlags& flags, bool end) {
-  int64_t timeout_ms = -1;
-  if (flags.timeout) {
-    const Result<std::chrono::milliseconds> timeout = ParseDuration(*flags.timeout);
-    TUSK_TRY(timeout.status().WithContext("--timeout"));
-    timeout_ms = timeout->count();
-  }
+  const int64_t timeout_ms = flags.timeout_seconds < 0 ? -1 : flags.timeout_seconds * 1000;
   for (const std::string& tracker : flags.trackers) {
     const auto fill = [&](auto request) {
       request.setTracker(tracker);

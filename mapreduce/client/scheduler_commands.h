@@ -13,7 +13,8 @@
 namespace tusk::mr {
 
 struct SchedulerFlags {
-  std::optional<std::string> queues, timeout;
+  std::optional<std::string> queues;
+  int64_t timeout_seconds = -1;  // -1: the JobTracker's setting
   std::vector<std::string> trackers;
   bool reset = false, no_wait = false;
 };
