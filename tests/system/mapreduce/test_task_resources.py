@@ -3,10 +3,11 @@ import collections
 import contextlib
 import os
 import shutil
+import tempfile
 from pathlib import Path
 
 import pytest
-from local_cluster import set_flags
+from local_cluster import LocalCluster, set_flags
 from shell_jobs import ShellJob, trackers
 from waiting import wait_until
 
@@ -117,6 +118,16 @@ def test_a_task_that_writes_without_end_is_ended_and_its_files_are_deleted(clust
         wait_until(lambda: all(shutil.disk_usage(disk).used < 40 << 20 for disk in disks), "free disks")
         (tmp_path / "gate").touch()
         assert (bystander.wait()["state"], len(bystander.status()["attempts"])) == ("SUCCEEDED", 1)
+
+
+def test_the_disk_limit_holds_inside_the_confinement_of_a_secured_cluster(monkeypatch):
+    # Jobs get a /tmp of their own only if the cluster lies elsewhere.
+    monkeypatch.setattr(tempfile, "tempdir", "/var/tmp")
+    with LocalCluster("--secure", "--set=tasktracker.task_disk_bytes=20m", nodes=1) as secured:
+        for number, opening in enumerate(["exec 3>scratch; rm scratch", "exec 3>/tmp/scratch", "exec 3>/tmp/scratch; rm /tmp/scratch"]):
+            command = f"{opening}; head -c 40000000 /dev/urandom >&3; sleep 60"
+            status = ShellJob(secured, f"writer{number}", command, "--set", "mapreduce.max_attempts=1").wait()
+            assert status["state"] == "FAILED" and "tasktracker.task_disk_bytes" in status["failure"], (opening, status)
 
 
 @pytest.mark.skipif(not os.access(GROUPS / "cgroup.procs", os.W_OK), reason="needs the right to make control groups of version 1")
