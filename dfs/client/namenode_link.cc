@@ -75,7 +75,7 @@ rpc::CallOptions NameNodeLink::CallOptionsNow(SafeMode safe_mode) const {
   if (!answered_.load(std::memory_order_relaxed) && options_.first_contact.count() > 0) {
     call.deadline = std::min(options_.timeout, options_.first_contact);
   }
-  call.wait_until_ready = safe_mode == SafeMode::kWait || options_.wait_out_safe_mode;
+  call.wait_until_ready = safe_mode == SafeMode::kWait || (safe_mode == SafeMode::kAsConfigured && options_.wait_out_safe_mode);
   return call;
 }
 

@@ -26,7 +26,7 @@ namespace tusk::dfs {
 class NameNodeLink {
  public:
   // How a request treats a NameNode in safe mode: a stream in the middle of a file always waits.
-  enum class SafeMode { kAsConfigured, kWait };
+  enum class SafeMode { kAsConfigured, kWait, kRefuse };
 
   explicit NameNodeLink(ClientOptions options);
   ~NameNodeLink();

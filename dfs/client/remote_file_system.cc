@@ -8,7 +8,9 @@
 #include "dfs/client/output_stream.h"
 #include "dfs/client/uri.h"
 #include "dfs/client/visible_length.h"
+#include "dfs/protocol/atomic_change_wire.h"
 #include "dfs/protocol/convert.h"
+#include "dfs/protocol/inode_path.h"
 #include "dfs/protocol/path.h"
 
 namespace tusk::dfs {
@@ -296,16 +298,42 @@ Status RemoteFileSystem::Rename(const std::string& from, const std::string& to, 
   });
 }
 
+namespace {
+
+template <class Request>
+void FillRenameSteps(const std::vector<RenameStep>& steps, uint16_t umask, Request request) {
+  auto list = request.initSteps(static_cast<unsigned>(steps.size()));
+  for (unsigned i = 0; i < list.size(); ++i) {
+    list[i].setFrom(steps[i].from);
+    list[i].setTo(steps[i].to);
+    list[i].setInherits(steps[i].inherits);
+    list[i].setUmask(steps[i].umask.value_or(umask));
+  }
+}
+
+}  // namespace
+
 Status RemoteFileSystem::RenameAll(const std::vector<RenameStep>& steps) {
-  return namenode().Change(kRenameAll, [&](auto request) {
-    auto list = request.initSteps(static_cast<unsigned>(steps.size()));
-    for (unsigned i = 0; i < list.size(); ++i) {
-      list[i].setFrom(steps[i].from);
-      list[i].setTo(steps[i].to);
-      list[i].setInherits(steps[i].inherits);
-      list[i].setUmask(steps[i].umask.value_or(context_->options().umask));
-    }
-  });
+  return namenode().Change(kRenameAll, [&](auto request) { FillRenameSteps(steps, context_->options().umask, request); });
+}
+
+Status RemoteFileSystem::Send(const AtomicChange& change) {
+  const auto fill = [&](auto request) {
+    auto conditions = request.initConditions(static_cast<unsigned>(change.conditions.size()));
+    for (unsigned i = 0; i < conditions.size(); ++i) ToWire(change.conditions[i], conditions[i]);
+    auto attributes = request.initAttributes(static_cast<unsigned>(change.attributes.size()));
+    for (unsigned i = 0; i < attributes.size(); ++i) ToWire(change.attributes[i], attributes[i]);
+    FillRenameSteps(change.renames, context_->options().umask, request);
+    request.setTouchedSteps(static_cast<uint32_t>(change.touched_renames));
+  };
+  using SafeMode = NameNodeLink::SafeMode;
+  return namenode().Change(kAtomicChange, fill, change.fails_in_safe_mode ? SafeMode::kRefuse : SafeMode::kAsConfigured);
+}
+
+Result<std::string> RemoteFileSystem::AskLocation(InodeId inode) {
+  return namenode().Ask(
+      kStat, [&](auto request) { request.setPath(PathOfInode(inode)); },
+      [](auto reply) { return std::string(reply.getLocation().cStr()); });
 }
 
 Result<bool> FileSystem::Delete(const std::string& path, bool recursive) {

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "dfs/client/atomic_change.h"
 #include "dfs/client/client_context.h"
 #include "dfs/client/file_system.h"
 #include "dfs/client/uri.h"
@@ -65,6 +66,9 @@ class RemoteFileSystem final : public FileSystem {  // one for each of its funct
   Result<ContentSummary> Summary(const std::string& path) override;
   using FileSystem::Checksum;
   Result<FileChecksum> Checksum(const std::string& path, ChecksumKind kind) override;
+  // These are the requests of atomic_change.h.
+  Status Send(const AtomicChange& change);
+  Result<std::string> AskLocation(InodeId inode);
   // remote_snapshots.cc
   Status AllowSnapshots(const std::string& path, bool allow) override;
   Result<std::string> CreateSnapshot(const std::string& path, const std::string& name) override;

@@ -43,7 +43,7 @@ constexpr Route RouteOf(uint16_t id) {
   if (IsOneOfMethods<kMkdirs, kCreate, kAddBlock, kAbandonBlock, kBumpGeneration, kUpdatePipeline, kComplete, kRename, kDelete,
                      kSetReplication, kSetTimes, kPublish, kAppend, kTruncate, kConcat, kSetPermission, kSetOwner, kSetAcl,
                      kSetXattr, kSetQuota, kSnapshot, kSetUserQuota, kSetStoragePolicy, kSatisfyStoragePolicy, kCreateSymlink,
-                     kRenameAll>(id)) {
+                     kRenameAll, kAtomicChange>(id)) {
     return Route::kChange;
   }
   return Route::kLeader;

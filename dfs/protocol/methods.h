@@ -94,6 +94,8 @@ inline constexpr NameNodeMethod<wire::SatisfyStoragePolicyRequest, wire::Satisfy
 inline constexpr NameNodeMethod<wire::CreateSymlinkRequest, wire::CreateSymlinkReply> kCreateSymlink{47, "create_symlink",
                                                                                                      "createSymlink"};
 inline constexpr NameNodeMethod<wire::RenameAllRequest, wire::RenameAllReply> kRenameAll{48, "rename_all", "renameAll"};
+inline constexpr NameNodeMethod<wire::AtomicChangeRequest, wire::AtomicChangeReply> kAtomicChange{66, "atomic_change",
+                                                                                                  "renameAll"};
 inline constexpr NameNodeMethod<wire::WatchPathsRequest, wire::WatchPathsReply> kWatchPaths{58, "watch_paths",
                                                                                             rpc::Callers::kUsers};
 inline constexpr NameNodeMethod<wire::AwaitChangesRequest, wire::AwaitChangesReply> kAwaitChanges{59, "await_changes",
@@ -133,6 +135,6 @@ using NameNodeMethods =
                kGetXattrs, kSetQuota, kSnapshot, kListSnapshots, kSnapshotDiff, kExpunge, kSetUserQuota, kUserQuotas,
                kSetStoragePolicy, kSatisfyStoragePolicy, kCreateSymlink, kRenameAll, kRefreshNodes, kTellDataNode, kOpenFiles,
                kFindBlock, kMetaSave, kSettings, kRegister, kHeartbeat, kBlockReport, kBlockEvents, kCommitRecovery, kAwaitOrders,
-               kPrepareBackup, kRestoreInodes, kWatchPaths, kAwaitChanges>;
+               kPrepareBackup, kRestoreInodes, kWatchPaths, kAwaitChanges, kAtomicChange>;
 
 }  // namespace tusk::dfs

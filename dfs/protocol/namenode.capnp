@@ -5,6 +5,7 @@
 # quotaExceeded (what grows), permissionDenied (dfs.permissions: the caller may not pass a directory of the path, or lacks the right that the operation needs).
 using Cxx = import "/capnp/c++.capnp";
 $Cxx.namespace("tusk::dfs::wire");
+using Atomic = import "atomic_change.capnp";
 using Types = import "types.capnp";
 
 struct MkdirsRequest {  # errors: alreadyExists (a file is there; or, without parents, anything), notFound (parent, without parents), notADirectory
@@ -159,6 +160,18 @@ struct RenameAllRequest {
   steps @1 :List(Step);
 }
 struct RenameAllReply {}
+
+struct AtomicChangeRequest {
+  # A RenameAllRequest with conditions and changes of attributes (atomic_change.h). It is a method of its own, because an earlier
+  # NameNode would skip the new fields. errors: those of the parts; aborted (a condition does not hold; the subject is its path),
+  # resourceExhausted (too many attributes), unimplemented (a member of the group has an earlier release).
+  caller @0 :Types.CallerId;
+  conditions @1 :List(Atomic.PathCondition);
+  attributes @2 :List(Atomic.AttributeChange);
+  steps @3 :List(RenameAllRequest.Step);
+  touchedSteps @4 :UInt32;
+}
+struct AtomicChangeReply {}
 
 struct DeleteRequest {  # errors: notEmpty (not recursive), failedPrecondition (cannot go to the trash). deleted=false: there was nothing
   caller @0 :Types.CallerId;
@@ -355,7 +368,10 @@ struct StatRequest {
   caller @1 :Types.CallerId;  # user only
   link @2 :Bool;              # of a symlink: itself, not what it leads to
 }
-struct StatReply { status @0 :Types.FileStatus; }   # errors: notFound, notADirectory (a component is a file)
+struct StatReply {            # errors: notFound, notADirectory (a component is a file)
+  status @0 :Types.FileStatus;
+  location @1 :Text;          # of a path that names an inode (inode_path.h): the path that it has now
+}
 
 struct ListRequest {  # a file lists itself. errors: notFound
   path @0 :Text;

@@ -8,6 +8,7 @@
 
 #include "coordination/log/memory_log.h"
 #include "dfs/namenode/namespace/namespace.h"
+#include "dfs/protocol/atomic_change_wire.h"
 #include "dfs/protocol/path.h"
 #include "tests/fuzz/new_namespace.h"
 #include "tests/fuzz/seeds.h"
@@ -280,6 +281,10 @@ std::vector<std::string> Seeds() {
     steps[0].setTo(Data("/first"));
     steps[1].setFrom(Data("/out/_SUCCESS"));
     steps[1].setTo(Data("/second"));
+    edit.getRenameAll().setTouchedSteps(1);
+    dfs::ToWire(dfs::PathCondition::Absent("/first"), edit.getRenameAll().initConditions(1)[0]);
+    dfs::ToWire(dfs::AttributeChange{.scope = dfs::AttributeChange::Scope::kFiles, .path = "/out", .entries = {{.name = "ann"}}},
+                edit.getRenameAll().initAttributes(1)[0]);
   });
   Add(&job, [](edit::Edit::Builder edit) {
     auto publish = edit.initPublish();

@@ -6,6 +6,7 @@
 
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "dfs/namenode/audit/audit_record.h"
 #include "dfs/protocol/namenode.capnp.h"
@@ -37,7 +38,8 @@ inline void Refine(const wire::ConcatRequest::Reader& r, AuditRecord& record) {
   record.src = sources.append("]");
   record.dst = View(r.getTarget());
 }
-inline void Refine(const wire::RenameAllRequest::Reader& r, AuditRecord& record) {
+template <class Request>
+void NameRenames(const Request& r, AuditRecord& record) {
   thread_local std::string from, to;
   from.clear();
   to.clear();
@@ -45,9 +47,21 @@ inline void Refine(const wire::RenameAllRequest::Reader& r, AuditRecord& record)
     from.append(from.empty() ? "[" : ", ").append(View(step.getFrom()));
     to.append(to.empty() ? "[" : ", ").append(View(step.getTo()));
   }
+  if constexpr (requires { r.getAttributes(); }) {
+    // A path whose attributes change appears as a rename to itself.
+    std::string_view last;
+    for (const auto change : r.getAttributes()) {
+      const std::string_view path(change.getPath().asChars().begin(), change.getPath().size());
+      if (std::exchange(last, path) == path) continue;
+      from.append(from.empty() ? "[" : ", ").append(path);
+      to.append(to.empty() ? "[" : ", ").append(path);
+    }
+  }
   record.src = from.append("]");
   record.dst = to.append("]");
 }
+inline void Refine(const wire::RenameAllRequest::Reader& r, AuditRecord& record) { NameRenames(r, record); }
+inline void Refine(const wire::AtomicChangeRequest::Reader& r, AuditRecord& record) { NameRenames(r, record); }
 inline void Refine(const wire::SetAclRequest::Reader& r, AuditRecord& record) {
   using Change = wire::SetAclRequest::Change;
   switch (r.getChange()) {

@@ -5,6 +5,7 @@
 # Stamped in are: time, caller and groups; defaults, filled in; the DataNodes that were chosen, or had reported the last block;
 # names made of the time; the trash's path; how far a step went that the clock paces. Inode ids, block ids and generation stamps
 # come from counters of the state. Errors are decided when an entry is applied; such an entry changes nothing but the kept answer.
+using Atomic = import "/dfs/protocol/atomic_change.capnp";
 using Cxx = import "/capnp/c++.capnp";
 $Cxx.namespace("tusk::dfs::edit");
 
@@ -123,6 +124,9 @@ struct RenameAll {           # closed files and folders, in this order, to names
     umask @3 :UInt16;        # for what inherits
   }
   steps @0 :List(Step);
+  conditions @1 :List(Atomic.PathCondition);    # checked first
+  attributes @2 :List(Atomic.AttributeChange);  # changed before the renames
+  touchedSteps @3 :UInt32;   # the sources of so many first steps get the entry's time as their time of modification
 }
 
 struct Delete {

@@ -9,6 +9,8 @@
 #include "dfs/namenode/edits/edit.capnp.h"
 #include "dfs/namenode/namespace/permission.h"
 #include "dfs/namenode/namespace/tree.h"
+#include "dfs/protocol/acl.h"
+#include "dfs/protocol/xattr.h"
 
 namespace tusk::dfs::namenode {
 
@@ -40,6 +42,11 @@ struct Renaming {  // as edit::Rename
   uint64_t inode = 0;
 };
 Status ApplyRename(Transaction& tx, const EditContext& context, const Renaming& renaming);
+// These change one inode, after checking the caller's rights. `how` is as in edit::SetXattr, and an empty name stays as it is.
+Status ApplyAcl(Transaction& tx, const Identity& who, std::string_view path, AclChange change, const AclEntries& entries);
+Status ApplyXattr(Transaction& tx, const Identity& who, std::string_view path, Xattr xattr, uint8_t how);
+Status ApplyMode(Transaction& tx, const Identity& who, std::string_view path, uint16_t mode);
+Status ApplyOwner(Transaction& tx, const Identity& who, std::string_view path, std::string_view owner, std::string_view group);
 // The tree at the path, as part of its deletion. kFailedPrecondition: it cannot lie there.
 Status MoveToTrash(Transaction& tx, const EditContext& context, std::string_view path, InodeId doomed, std::string_view trash);
 // kFailedPrecondition, in HDFS's words: the directory has no snapshots; there are some in this tree, which nobody deletes with

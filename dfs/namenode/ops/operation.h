@@ -65,6 +65,8 @@ Status CheckWriter(wire::CallerId::Reader caller);
 Status CheckNewPath(const Core& core, std::string_view path, std::string_view kept = {});
 // `what`: "an owner"; of a user or group. kInvalidArgument.
 Status CheckOwnerName(std::string_view what, std::string_view name);
+// Keeps an attribute that cannot be set out of the log. kInvalidArgument: it is too large. kUnimplemented: HDFS would obey it.
+Status CheckSettableXattr(std::string_view path, std::string_view name, size_t value_bytes);
 // `what`: "space quota"; a limit as it is given. kInvalidArgument.
 Status CheckQuotaLimit(int64_t given, std::string_view what);
 // "/user/ann/.Trash". kFailedPrecondition: the user's name is no name of a directory.

@@ -1,5 +1,6 @@
 // renameAll: files and folders take their new names in one entry, or none does. Each step finds what those before it have left, so that one thing can take
-// the place of another.
+// the place of another. atomic_change is the same with conditions and changes of attributes.
+#include "dfs/namenode/ops/atomic_change.h"
 #include "dfs/namenode/ops/inherit.h"
 #include "dfs/namenode/ops/operation.h"
 #include "dfs/namenode/ops/visit_tree.h"
@@ -31,13 +32,25 @@ Status RenameAndInherit(Transaction& tx, const EditContext& context, const Renam
   return InheritAttributes(tx, context, source.inode(), umask);
 }
 
+Status Touch(Transaction& tx, const EditContext& context, std::string_view path) {
+  TUSK_ASSIGN(Found found, FindPath(tx, path, AtEnd::kLink));
+  found.inode.modified_ms = context.time_ms;
+  PutInode(tx, found.id, found.inode);
+  return OkStatus();
+}
+
 }  // namespace
 
 Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::RENAME_ALL> entry, Answer&) {
   const auto edit = entry.getRenameAll();
+  TUSK_TRY(CheckConditions(tx, context.who, edit));
+  TUSK_TRY(ChangeAttributes(tx, context, edit));
+  uint32_t number = 0;
   for (const auto step : edit.getSteps()) {
     const std::string_view from = BytesOf(step.getFrom()), to = BytesOf(step.getTo());
     TUSK_TRY(CheckStep(tx, context.who, from, to));
+    // Whoever may rename a file could also replace it with a new copy.
+    if (number++ < edit.getTouchedSteps()) TUSK_TRY(Touch(tx, context, from));
     const Renaming renaming{.from = from, .to = to, .exact = true};
     TUSK_TRY(step.getInherits() ? RenameAndInherit(tx, context, renaming, step.getUmask()) : ApplyRename(tx, context, renaming));
   }
@@ -61,10 +74,7 @@ Status FillRenameAll(const Core& core, capnp::List<wire::RenameAllRequest::Step>
   return OkStatus();
 }
 
-}  // namespace
-
-Task<Status> Serve(Core& core, const CallContext&, Request<kRenameAll> request, Reply<kRenameAll>) {
-  const auto wanted = request.getSteps();
+Task<Status> CheckRenames(Core& core, wire::CallerId::Reader caller, capnp::List<wire::RenameAllRequest::Step>::Reader wanted) {
   if (wanted.size() > kMaxRenames) {
     co_return InvalidArgument("cannot rename " + std::to_string(wanted.size()) + " things in one step; name at most " +
                               std::to_string(kMaxRenames));
@@ -77,12 +87,31 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kRenameAll> request, 
     unchecked.push_back(from);
     if (!MovesIntoTrash(core.state->view(), from, to, true)) continue;
     // An earlier step may have moved its source into this step's tree.
-    TUSK_CO_ASSIGN(const Identity who, Identify(core, request.getCaller()));
+    TUSK_CO_ASSIGN(const Identity who, Identify(core, caller));
     for (const std::string& source : unchecked) {
       TUSK_CO_TRY(co_await CheckMayDeleteTree(core, who, source));
     }
     unchecked.clear();
   }
+  co_return OkStatus();
+}
+
+}  // namespace
+
+Task<Status> Serve(Core& core, const CallContext&, Request<kAtomicChange> request, Reply<kAtomicChange>) {
+  const auto wanted = request.getSteps();
+  TUSK_CO_TRY(co_await CheckRenames(core, request.getCaller(), wanted));
+  const auto fill = [&](edit::Edit::Builder edit) {
+    TUSK_TRY(FillAtomicChange(core, request, edit.initRenameAll()));
+    return FillRenameAll(core, wanted, edit.getRenameAll());
+  };
+  TUSK_CO_TRY(co_await Mutate(core, request.getCaller(), fill));
+  co_return OkStatus();
+}
+
+Task<Status> Serve(Core& core, const CallContext&, Request<kRenameAll> request, Reply<kRenameAll>) {
+  const auto wanted = request.getSteps();
+  TUSK_CO_TRY(co_await CheckRenames(core, request.getCaller(), wanted));
   TUSK_CO_TRY(co_await Mutate(core, request.getCaller(),
                               [&](edit::Edit::Builder edit) { return FillRenameAll(core, wanted, edit.initRenameAll()); }));
   co_return OkStatus();

@@ -39,14 +39,18 @@ Status FillEntries(wire::SetAclRequest::Reader request, const std::string& path,
 
 }  // namespace
 
-Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::SET_ACL> entry, Answer&) {
-  const auto edit = entry.getSetAcl();
-  const std::string_view path = BytesOf(edit.getPath());
-  TUSK_ASSIGN(Found found, FindAllowed(tx, context.who, path, {}));
-  TUSK_TRY(CheckOwner(context.who, path, found.inode));
-  TUSK_TRY(ChangeAcl(static_cast<AclChange>(edit.getChange()), FromEdit(edit.getEntries()), path, found.inode));
+Status ApplyAcl(Transaction& tx, const Identity& who, std::string_view path, AclChange change, const AclEntries& entries) {
+  TUSK_ASSIGN(Found found, FindAllowed(tx, who, path, {}));
+  TUSK_TRY(CheckOwner(who, path, found.inode));
+  TUSK_TRY(ChangeAcl(change, entries, path, found.inode));
   PutInode(tx, found.id, found.inode);
   return OkStatus();
+}
+
+Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::SET_ACL> entry, Answer&) {
+  const auto edit = entry.getSetAcl();
+  return ApplyAcl(tx, context.who, BytesOf(edit.getPath()), static_cast<AclChange>(edit.getChange()),
+                  FromEdit(edit.getEntries()));
 }
 
 Task<Status> Serve(Core& core, const CallContext&, Request<kSetAcl> request, Reply<kSetAcl>) {

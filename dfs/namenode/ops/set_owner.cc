@@ -12,21 +12,24 @@ Status CheckOwnerName(std::string_view what, std::string_view name) {
                          std::to_string(kMaxOwnerNameBytes) + " bytes, without : / and line ends");
 }
 
-Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::SET_OWNER> entry, Answer&) {
-  const auto edit = entry.getSetOwner();
-  const std::string_view path = BytesOf(edit.getPath()), owner = BytesOf(edit.getOwner()), group = BytesOf(edit.getGroup());
-  TUSK_ASSIGN(Found found, FindAllowed(tx, context.who, path, {}));
-  TUSK_TRY(CheckOwner(context.who, path, found.inode));
+Status ApplyOwner(Transaction& tx, const Identity& who, std::string_view path, std::string_view owner, std::string_view group) {
+  TUSK_ASSIGN(Found found, FindAllowed(tx, who, path, {}));
+  TUSK_TRY(CheckOwner(who, path, found.inode));
   if (!owner.empty() && owner != found.inode.owner) {
-    TUSK_TRY(CheckSuperuser(context.who, "change the owner of " + std::string(path)));
+    TUSK_TRY(CheckSuperuser(who, "change the owner of " + std::string(path)));
   }
-  if (!group.empty() && !context.who.superuser && !context.who.IsIn(group)) {
-    return Status(Code::kPermissionDenied, "User " + std::string(context.who.user) + " does not belong to " + std::string(group));
+  if (!group.empty() && !who.superuser && !who.IsIn(group)) {
+    return Status(Code::kPermissionDenied, "User " + std::string(who.user) + " does not belong to " + std::string(group));
   }
   if (!owner.empty() && owner != found.inode.owner) ChangeOwner(tx, found.id, found.inode, owner);
   if (!group.empty()) found.inode.group = group;
   PutInode(tx, found.id, found.inode);
   return OkStatus();
+}
+
+Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::SET_OWNER> entry, Answer&) {
+  const auto edit = entry.getSetOwner();
+  return ApplyOwner(tx, context.who, BytesOf(edit.getPath()), BytesOf(edit.getOwner()), BytesOf(edit.getGroup()));
 }
 
 Task<Status> Serve(Core& core, const CallContext&, Request<kSetOwner> request, Reply<kSetOwner>) {

@@ -4,14 +4,17 @@
 
 namespace tusk::dfs::namenode {
 
-Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::SET_PERMISSION> entry, Answer&) {
-  const auto edit = entry.getSetPermission();
-  const std::string_view path = BytesOf(edit.getPath());
-  TUSK_ASSIGN(Found found, FindAllowed(tx, context.who, path, {}));
-  TUSK_TRY(CheckOwner(context.who, path, found.inode));
-  found.inode.mode = edit.getMode() & 07777;
+Status ApplyMode(Transaction& tx, const Identity& who, std::string_view path, uint16_t mode) {
+  TUSK_ASSIGN(Found found, FindAllowed(tx, who, path, {}));
+  TUSK_TRY(CheckOwner(who, path, found.inode));
+  found.inode.mode = mode & 07777;
   PutInode(tx, found.id, found.inode);
   return OkStatus();
+}
+
+Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::SET_PERMISSION> entry, Answer&) {
+  const auto edit = entry.getSetPermission();
+  return ApplyMode(tx, context.who, BytesOf(edit.getPath()), edit.getMode());
 }
 
 Task<Status> Serve(Core& core, const CallContext&, Request<kSetPermission> request, Reply<kSetPermission>) {

@@ -20,20 +20,25 @@ Status CheckMayChange(const Identity& who, std::string_view path, const Inode& i
 
 }  // namespace
 
-Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::SET_XATTR> entry, Answer&) {
-  const auto edit = entry.getSetXattr();
-  const std::string_view path = BytesOf(edit.getPath()), name = BytesOf(edit.getName());
-  TUSK_ASSIGN(Found found, FindAllowed(tx, context.who, path, {.target = kWrite}));
-  TUSK_TRY(CheckMayChange(context.who, path, found.inode, name));
+Status CheckSettableXattr(std::string_view path, std::string_view name, size_t value_bytes) {
+  if (name != kUnreadable) return CheckXattrSize(name.size() + value_bytes);
+  return Status(Code::kUnimplemented, "cannot set " + std::string(name) + " of " + std::string(path) +
+                                          ": the superuser may read every file here; encrypt what nobody else may read");
+}
+
+Status ApplyXattr(Transaction& tx, const Identity& who, std::string_view path, Xattr xattr, uint8_t how) {
+  TUSK_ASSIGN(Found found, FindAllowed(tx, who, path, {.target = kWrite}));
+  TUSK_TRY(CheckMayChange(who, path, found.inode, xattr.name));
   Xattrs xattrs = FindXattrs(tx, found.id, found.inode);
-  if (edit.getHow() == kRemove) {
-    TUSK_TRY(RemoveXattr(xattrs, name));
-  } else {
-    TUSK_TRY(
-        SetXattr(xattrs, {std::string(name), std::string(BytesOf(edit.getValue()))}, static_cast<XattrWrite>(edit.getHow())));
-  }
+  TUSK_TRY(how == kRemove ? RemoveXattr(xattrs, xattr.name) : SetXattr(xattrs, std::move(xattr), static_cast<XattrWrite>(how)));
   PutXattrs(tx, found.id, found.inode, xattrs);
   return OkStatus();
+}
+
+Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::SET_XATTR> entry, Answer&) {
+  const auto edit = entry.getSetXattr();
+  Xattr xattr{std::string(BytesOf(edit.getName())), std::string(BytesOf(edit.getValue()))};
+  return ApplyXattr(tx, context.who, BytesOf(edit.getPath()), std::move(xattr), edit.getHow());
 }
 
 Task<Status> Serve(Core& core, const CallContext&, Request<kSetXattr> request, Reply<kSetXattr>) {
@@ -43,11 +48,9 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kSetXattr> request, R
   if (request.getHow() > wire::SetXattrRequest::How::REMOVE) {
     co_return InvalidArgument("cannot change the extended attributes of " + path + ": the request asks for no known change");
   }
-  if (name == kUnreadable && request.getHow() != wire::SetXattrRequest::How::REMOVE) {
-    co_return Status(Code::kUnimplemented, "cannot set " + std::string(name) + " of " + path +
-                                               ": the superuser may read every file here; encrypt what nobody else may read");
-  }
-  TUSK_CO_TRY(CheckXattrSize(name.size() + request.getValue().size()));  // before it is in the log for nothing
+  const size_t value_bytes = request.getValue().size();
+  TUSK_CO_TRY(request.getHow() == wire::SetXattrRequest::How::REMOVE ? CheckXattrSize(name.size() + value_bytes)
+                                                                     : CheckSettableXattr(path, name, value_bytes));
   TUSK_CO_TRY(co_await Mutate(core, request.getCaller(), [&](edit::Edit::Builder edit) {
     auto set = edit.initSetXattr();
     set.setPath(DataOf(path));

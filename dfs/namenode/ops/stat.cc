@@ -27,8 +27,10 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kStat> request, Reply
   TUSK_CO_ASSIGN(const Identity who, Identify(core, request.getCaller()));
   const AtEnd at_end = request.getLink() ? AtEnd::kLink : AtEnd::kFollow;
   Result<Found> found = FindAllowed(core.state->visible(), who, path, {.at_end = at_end});
-  if (const auto inode = found.ok() ? std::nullopt : InodeOfPath(path)) found = FindByInode(core, who, *inode, path, at_end);
+  const auto inode = found.ok() ? std::nullopt : InodeOfPath(path);
+  if (inode) found = FindByInode(core, who, *inode, path, at_end);
   TUSK_CO_TRY(found.status());
+  if (inode) reply.setLocation(FullPath(core.state->view(), *inode));
   TellStatus(core, found->id, found->inode, path, reply.initStatus());
   co_return OkStatus();
 }

@@ -25,6 +25,7 @@ tusk_test(dfs_namenode_test
     quota_test.cc
     records_test.cc
     rename_all_test.cc
+    atomic_change_test.cc
     rename_test.cc
     replay_test.cc
     retry_answers_test.cc

@@ -1,0 +1,62 @@
+// What the NameNode can check and change in the same log entry as some renames. dfs/client/atomic_change.h sends such a change.
+//
+// Thread: values.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "common/base/status.h"
+#include "dfs/protocol/acl.h"
+#include "dfs/protocol/types.h"
+#include "dfs/protocol/xattr.h"
+
+namespace tusk::dfs {
+
+// These bound the work of one entry. The last one counts every visit of a file or directory in a tree.
+inline constexpr size_t kMaxConditions = 100'000, kMaxAttributeChanges = 20'000, kMaxAttributeVisits = 100'000;
+
+// A symbolic link at the end of the path is not followed. The caller needs the rights to read what the condition compares.
+struct PathCondition {
+  std::string path{};
+  bool exists = true;
+  std::optional<InodeId> inode{};
+  std::optional<uint32_t> children{};
+  // An attribute that is not set counts as empty.
+  std::optional<Xattr> xattr{};
+
+  static PathCondition Absent(std::string path) { return {.path = std::move(path), .exists = false}; }
+  bool operator==(const PathCondition&) const = default;
+};
+
+// Returns the error of a change whose condition on `path` does not hold. Nothing has been changed then.
+inline Status FailedCondition(const std::string& path) {
+  return {Code::kAborted, Reason::kNone, path + " has changed since it was read; read it again", path};
+}
+inline bool IsFailedCondition(const Status& status) { return status.code() == Code::kAborted && !status.subject().empty(); }
+
+// Each needs the same rights as the request that makes this change alone.
+struct AttributeChange {
+  // kStampXattr appends the time of the change to the value, in milliseconds and decimal digits. kRemoveXattr accepts that
+  // the attribute is not set.
+  enum class Kind : uint8_t { kModifyAcl, kRemoveAclEntries, kWriteXattr, kStampXattr, kRemoveXattr, kChangeMode, kChangeOwner };
+  // kDirectories and kFiles mean those of the whole tree at `path`, including its top. Symbolic links are skipped.
+  enum class Scope : uint8_t { kItself, kDirectories, kFiles };
+
+  Kind kind = Kind::kModifyAcl;
+  Scope scope = Scope::kItself;
+  std::string path{};
+  // The name of a child of `path` whose tree is left out.
+  std::string except{};
+  AclEntries entries{};
+  Xattr xattr{};
+  uint16_t mode = 0;
+  std::string owner{};
+
+  bool Covers(bool is_directory) const { return scope != (is_directory ? Scope::kFiles : Scope::kDirectories); }
+  bool operator==(const AttributeChange&) const = default;
+};
+
+}  // namespace tusk::dfs

@@ -1,0 +1,124 @@
+// Conditions, attributes and renames in one entry of the log.
+#include <gmock/gmock.h>
+
+#include "dfs/namenode/namespace/acl.h"
+#include "dfs/namenode/namespace/xattrs.h"
+#include "dfs/protocol/atomic_change_wire.h"
+#include "tests/unit/dfs/namenode/core_fixture.h"
+
+namespace tusk::dfs::namenode {
+namespace {
+
+using ChangeKind = AttributeChange::Kind;
+using ChangeScope = AttributeChange::Scope;
+
+class AtomicChanges : public CoreFixture {
+ protected:
+  void SetUp() override {
+    for (const char* file : {"/table/log/new", "/table/part", "/table/state/secret"}) ASSERT_TRUE(WriteEmpty(file).ok());
+  }
+  // Also renames /table/log/new to `to`, which gets the entry's time.
+  Status Change(const std::vector<PathCondition>& conditions, const std::vector<AttributeChange>& attributes,
+                const std::string& to = "/table/log/1") {
+    return Call<kAtomicChange>([&](auto request) {
+      FillCaller(request.initCaller(), client);
+      auto sent_conditions = request.initConditions(static_cast<unsigned>(conditions.size()));
+      for (unsigned i = 0; i < conditions.size(); ++i) ToWire(conditions[i], sent_conditions[i]);
+      auto sent_attributes = request.initAttributes(static_cast<unsigned>(attributes.size()));
+      for (unsigned i = 0; i < attributes.size(); ++i) ToWire(attributes[i], sent_attributes[i]);
+      auto step = request.initSteps(1)[0];
+      step.setFrom("/table/log/new");
+      step.setTo(to);
+      request.setTouchedSteps(1);
+    });
+  }
+  Found At(const std::string& path) { return *FindPath(core->state->view(), path); }
+  Xattrs XattrsOf(const std::string& path) { return FindXattrs(core->state->view(), At(path).id, At(path).inode); }
+  bool NamesAnn(const std::string& path) { return std::ranges::count(DecodeAcl(At(path).inode.acl), "ann", &AclEntry::name) > 0; }
+
+  static AttributeChange Grant(ChangeScope scope) {
+    return {ChangeKind::kModifyAcl, scope, "/table", "state", *ParseAcl("user:ann:r--", true)};
+  }
+  const AttributeChange mark_{.kind = ChangeKind::kWriteXattr, .path = "/table", .xattr = {"user.version", "2"}};
+};
+
+TEST_F(AtomicChanges, ChangeNothingIfOneConditionFails) {
+  const std::vector<PathCondition> failing = {
+      PathCondition::Absent("/table/part"), {.path = "/table/other"},
+      {.path = "/table/part/below"},        {.path = "/table/part", .inode = At("/table").id},
+      {.path = "/table", .children = 2},    {.path = "/table", .xattr = Xattr{"user.version", "1"}}};
+  for (const PathCondition& condition : failing) {
+    const Status status = Change({PathCondition::Absent("/nothing"), condition}, {mark_});
+    EXPECT_TRUE(IsFailedCondition(status)) << status;
+    EXPECT_EQ(status.subject(), condition.path);
+  }
+  EXPECT_TRUE(StatPath("/table/log/new").ok());
+  EXPECT_THAT(XattrsOf("/table"), ::testing::IsEmpty());
+}
+
+TEST_F(AtomicChanges, AreOneEntryThatIsReplayedAlike) {
+  const auto before = core->state->meta().applied;
+  const AttributeChange stamp{.kind = ChangeKind::kStampXattr, .path = "/table/part", .xattr = {"user.time", "at "}};
+  ASSERT_EQ(Change({PathCondition::Absent("/table/part/below"),
+                    {.path = "/table", .inode = At("/table").id, .children = 3, .xattr = Xattr{"user.version", ""}}},
+                   {mark_, stamp}),
+            OkStatus());
+  EXPECT_EQ(core->state->meta().applied, before + 1);
+  EXPECT_EQ(XattrsOf("/table"), Xattrs{mark_.xattr});
+  EXPECT_EQ(XattrsOf("/table/part").at(0).value, "at " + std::to_string(At("/table/log/1").inode.modified_ms));
+  const uint32_t digest = core->state->Digest();
+  Restart();
+  EXPECT_EQ(core->state->Digest(), digest);
+}
+
+TEST_F(AtomicChanges, GiveTouchedFilesTheTimeOfTheEntry) {
+  clock.Advance(std::chrono::seconds(3));
+  ASSERT_EQ(Change({}, {}), OkStatus());
+  EXPECT_EQ(At("/table/log/1").inode.modified_ms, clock.WallMillis());
+}
+
+TEST_F(AtomicChanges, ReachTheFilesOfATreeButNotItsException) {
+  ASSERT_EQ(Change({}, {Grant(ChangeScope::kFiles)}), OkStatus());
+  for (const char* path : {"/table/part", "/table/log/1"}) EXPECT_TRUE(NamesAnn(path)) << path;
+  for (const char* path : {"/table", "/table/log", "/table/state/secret"}) EXPECT_FALSE(NamesAnn(path)) << path;
+}
+
+TEST_F(AtomicChanges, ReachTheDirectoriesOfATreeButNotItsException) {
+  ASSERT_EQ(Change({}, {Grant(ChangeScope::kDirectories)}), OkStatus());
+  for (const char* path : {"/table", "/table/log"}) EXPECT_TRUE(NamesAnn(path)) << path;
+  for (const char* path : {"/table/part", "/table/state"}) EXPECT_FALSE(NamesAnn(path)) << path;
+}
+
+TEST_F(AtomicChanges, KeepNoAttributeIfARenameFails) {
+  EXPECT_EQ(Change({}, {mark_, Grant(ChangeScope::kDirectories)}, "/table/part").code(), Code::kAlreadyExists);
+  EXPECT_FALSE(NamesAnn("/table"));
+  EXPECT_THAT(XattrsOf("/table"), ::testing::IsEmpty());
+}
+
+TEST_F(AtomicChanges, NeedTheRightsOfTheirParts) {
+  options.permissions = true;
+  options.superuser = "root";
+  Restart();
+  core->groups.Put("bob", {});
+  client.user = "bob";
+  const AttributeChange take{.kind = ChangeKind::kChangeOwner, .path = "/table", .owner = "bob"};
+  for (const AttributeChange& change : {mark_, take, Grant(ChangeScope::kFiles)}) {
+    const Status status = Call<kAtomicChange>([&](auto request) {
+      FillCaller(request.initCaller(), client);
+      ToWire(change, request.initAttributes(1)[0]);
+    });
+    EXPECT_EQ(status.code(), Code::kPermissionDenied) << status;
+  }
+}
+
+TEST_F(AtomicChanges, AreRefusedWhileAMemberWouldSkipTheirConditions) {
+  const std::string peer = "10.0.1.2:8020";
+  replicated_log->peers = {peer};
+  core->peer_levels.Note(peer, kInheritanceLevel);
+  EXPECT_EQ(Change({}, {}).code(), Code::kUnimplemented);
+  core->peer_levels.Note(peer, kAtomicChangeLevel);
+  EXPECT_EQ(Change({}, {}), OkStatus());
+}
+
+}  // namespace
+}  // namespace tusk::dfs::namenode
