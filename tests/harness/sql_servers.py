@@ -8,11 +8,15 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 import psycopg
 from clean_environment import clean_environment
 from free_subnet import free_subnet
 from psycopg import pq
+
+if TYPE_CHECKING:
+    from local_cluster import LocalCluster
 
 clean_environment()
 
@@ -106,6 +110,7 @@ class Server:
     host: str
     port: int
     default_settings: bool = False
+    cluster: "LocalCluster | None" = None  # if the test has started it
 
     def connect(self, user: str = USER) -> Client:
         return Client(self, user)

@@ -117,8 +117,6 @@ Result<RestoredFiles> RestorePart(const Context& context, const Backup& backup) 
     return RestoredFiles();
   }
   TUSK_ASSIGN(RestoredFiles restored, RestorePath(context, backup.id, index, *parents, to));
-  // The next DROP indexes what the restored views depend on.
-  if (to.starts_with(warehouse)) TUSK_TRY(context.files->Delete(warehouse + "/.dependencies", true, dfs::Trash::kSkip));
   TellOfClosing(restored);
   std::printf("Restored %s from the backup %s.\n", to.c_str(), IdText(backup.id).c_str());
   return restored;

@@ -17,7 +17,9 @@ if(TUSK_HAS_SQL)
       names/analysis.cc
       names/dependencies.cc
       names/dropped_objects.cc
+      names/engine_references.cc
       names/indexed_dependencies.cc
+      names/mention_index.cc
       names/name_binding.cc
       names/name_resolver.cc
       names/renamed_references.cc
@@ -46,8 +48,13 @@ if(TUSK_HAS_SQL)
       rows/unique_keys.cc
       rows/upsert.cc
       rows/write_rows.cc
+      transactions/catalog_conflicts.cc
+      transactions/catalog_reads.cc
       transactions/commit.cc
+      transactions/commit_step.cc
+      transactions/former_tables.cc
       transactions/lock_conflicts.cc
+      transactions/name_moves.cc
       transactions/read_versions.cc
       transactions/repeatable_read.cc
       transactions/row_locks.cc

@@ -47,6 +47,8 @@ struct Context {
   // It is set for an INSERT that is committed with this context as soon as it has run. A small data file is then stored in the
   // background, and this receives the outcome. Whoever reads or commits the file calls AwaitDataFile first.
   std::shared_ptr<std::shared_future<Status>> background_file{};
+  // Whether the tables that `names` has seen are those of one SQL statement, whose changes are committed next.
+  bool is_statement = false;
   // If set, upserts and enforced keys use and keep its indexes.
   RowLookup* lookup = nullptr;
 

@@ -3,15 +3,12 @@
 // Thread: the session's.
 #pragma once
 
-#include <glog/logging.h>
-
 #include <algorithm>
 #include <string>
 #include <vector>
 
 #include "common/base/try.h"
 #include "dfs/client/commit_markers.h"
-#include "sqlgateway/execution/warehouse/names/indexed_dependencies.h"
 #include "sqlgateway/execution/warehouse/transactions/commit.h"
 #include "sqlgateway/server/worker/settings.h"
 #include "sqlgateway/server/worker/work.h"
@@ -20,7 +17,7 @@ namespace tusk::sql::worker {
 
 inline std::string CommitMarkerOf(const Work& work) { return SettingOf(work.state, "tusk.commit_marker").value_or(""); }
 
-// Temporary tables get no marker. Nor do privileges alone: they change after the commit's step, and may be changed again.
+// Temporary tables get no marker. Nor do privileges alone: they may be changed again.
 inline Status CommitWithMarker(Work& work, std::vector<dfs::RenameStep> file_moves = {}) {
   TUSK_TRY(work.names.TakeReadFailure());
   const bool has_effect = work.transaction.HasLastingChanges() || !file_moves.empty();
@@ -30,18 +27,7 @@ inline Status CommitWithMarker(Work& work, std::vector<dfs::RenameStep> file_mov
     TUSK_ASSIGN(dfs::RenameStep step, markers.Prepare(work.catalog.files(), dfs::PathName(path)));
     file_moves.insert(file_moves.begin(), std::move(step));
   }
-  const std::set<dialect::Name> redefined = warehouse::RedefinedObjects(work.transaction);
-  TUSK_TRY(warehouse::IndexObjects(work.names, redefined));
-  TUSK_TRY(warehouse::Commit(work, file_moves));
-  // An error would deny the commit.
-  if (const Status indexed = warehouse::IndexObjects(work.names, redefined); !indexed.ok()) {
-    LOG(WARNING) << "cannot index the dependencies of a commit: " << indexed;
-    const Status invalidated = warehouse::InvalidateDependencyIndex(work.names);
-    LOG_IF(ERROR, !invalidated.ok()) << "DROP may miss dependents for a day; delete .dependencies in the warehouse: "
-                                     << invalidated;
-  }
-  (void)work.names.TakeReadFailure().ok();
-  return OkStatus();
+  return warehouse::Commit(work, file_moves);
 }
 
 // This comes before a commit in another database.

@@ -21,7 +21,7 @@ bool MovesDirectory(const warehouse::NameChange& change) {
   return change.kind == Kind::kRename || change.kind == Kind::kDrop || change.kind == Kind::kDropSchema;
 }
 
-// The index does not know of symlinks or of copied definitions, so it is not trusted with files that the table cannot have written.
+// The index does not know of symlinks, so it is not trusted with files that the table cannot have written.
 bool MayHaveOtherFiles(Work& work, const std::string& directory) {
   const auto entries = work.catalog.files().List(directory);
   if (!entries.ok()) return entries.status().code() != Code::kNotFound;
@@ -34,10 +34,9 @@ std::vector<catalog::Relation> RelationsThatMayBeInside(Work& work, const std::v
   std::vector<catalog::Relation> relations;
   for (const warehouse::NameChange& change : changes) {
     if (!MovesDirectory(change)) continue;
-    const auto found =
-        change.name.empty() ? std::nullopt : warehouse::ObjectsMentioning(work.names, catalog::FileNameOf(change.name));
-    if (!found || MayHaveOtherFiles(work, work.catalog.FolderOf(change.schema, change.name))) return work.names.All();
-    relations.insert(relations.end(), found->begin(), found->end());
+    if (change.name.empty() || MayHaveOtherFiles(work, work.catalog.FolderOf(change.schema, change.name)))
+      return work.names.All();
+    std::ranges::move(warehouse::ObjectsMentioning(work.names, catalog::FileNameOf(change.name)), std::back_inserter(relations));
   }
   return relations;
 }

@@ -237,6 +237,7 @@ Result<std::vector<StatementPtr>> Session::Parse(const std::string& text) {
 
 Work Session::NewWork(const std::string& text, std::span<const engine::Parameter> parameters) {
   Work work{{engine_, catalog_, names_, transaction_, state_.user, std::to_string(SecureRandom64()), parameters}, state_, text};
+  work.is_statement = true;
   work.lookup = &lookup_;
   work.copy_in = CopyFromClient();
   work.begin_copy_out = [this](size_t columns, bool is_binary) {

@@ -11,6 +11,7 @@
 #include "dfs/client/expiry_time.h"
 #include "dfs/protocol/directory_owner.h"
 #include "mapreduce/distcp/parallel.h"
+#include "sqlgateway/storage/catalog/catalog_versions.h"
 #include "sqlgateway/storage/catalog/file_names.h"
 
 namespace tusk::sql::catalog {
@@ -127,12 +128,12 @@ bool IsLeftOver(const dfs::FileStatus& folder, const std::set<std::string>& sequ
 
 Status Catalog::MakeWarehouse(dfs::FileSystem& superuser) {
   TUSK_ASSIGN(const bool exists, superuser.Exists(FolderOf(std::string(kPublic))));
-  if (exists) return OkStatus();
   for (const std::string& folder : {warehouse_, FolderOf(std::string(kPublic))}) {
+    if (exists) break;
     TUSK_TRY(superuser.Mkdirs(folder));
     TUSK_TRY(superuser.SetPermission(folder, kEverybodyButSticky));
   }
-  return OkStatus();
+  return CatalogVersions::Create(superuser, warehouse_);
 }
 
 Result<std::vector<Schema>> Catalog::Schemas() {
@@ -141,17 +142,18 @@ Result<std::vector<Schema>> Catalog::Schemas() {
   for (const dfs::FileStatus& entry : entries) {
     const std::string name = NameOfFile(NameOf(entry));
     if (!entry.is_directory || !CheckName(name).ok()) continue;
-    schemas.push_back({name, OidOf(entry), entry.owner, entry.mode});
+    schemas.push_back({name, OidOf(entry), entry.owner, entry.mode, entry.modified_ms});
   }
   if (!temporary_.empty()) {
     TUSK_ASSIGN(const dfs::FileStatus own, files_->Stat(FolderOf(std::string(kTemporary))));
-    schemas.push_back({std::string(kTemporary), OidOf(own), own.owner, own.mode});
+    schemas.push_back({std::string(kTemporary), OidOf(own), own.owner, own.mode, own.modified_ms});
   }
   return schemas;
 }
 
 Result<Relation> Catalog::FromStatus(const std::string& schema, const dfs::FileStatus& status) {
   Relation relation{schema, NameOfFile(NameOf(status)), OidOf(status), status.owner, status.mode};
+  relation.inode = status.inode;
   if (status.is_directory) {
     relation.folder = status.path;
     return relation;

@@ -26,6 +26,7 @@ struct Schema {
   uint32_t oid = 0;  // stays when it is renamed
   std::string owner;
   uint16_t permission = 0755;
+  int64_t modified_ms = 0;  // of its directory
 };
 
 struct Relation {
@@ -35,6 +36,9 @@ struct Relation {
   uint16_t permission = 0644;
   std::string folder{};                            // of a table
   std::shared_ptr<const Definition> definition{};  // of all others, and of tables elsewhere
+  dfs::InodeId inode{};                            // 0 before its transaction commits
+  // Whether it is a table that has lost its name since the transaction read it. It may be in the trash of its owner.
+  bool is_former = false;
   bool is_table() const { return !folder.empty(); }
   bool Is(Definition::Kind kind) const { return definition && definition->kind == kind; }
 };
@@ -69,6 +73,8 @@ class Catalog {
   Result<std::vector<Relation>> Relations(const std::string& schema, Unreadable unreadable = Unreadable::kLeftOut,
                                           std::string_view prefix = {});
   Result<std::optional<Relation>> Find(const std::string& schema, const std::string& name);
+  // Returns the relation that this file or directory is, as if it were in the schema.
+  Result<Relation> FromStatus(const std::string& schema, const dfs::FileStatus& status);
 
   // As it is now; kept, so that nothing is read twice.
   Result<tables::SnapshotPtr> Snapshot(const std::string& folder);
@@ -88,8 +94,6 @@ class Catalog {
   std::shared_ptr<dfs::FileSystem> shared_files() const { return files_; }
 
  private:
-  Result<Relation> FromStatus(const std::string& schema, const dfs::FileStatus& status);
-
   const std::string warehouse_;
   std::string temporary_;
   const tables::CheckpointFormat format_;

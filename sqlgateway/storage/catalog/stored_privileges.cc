@@ -1,5 +1,6 @@
 #include "sqlgateway/storage/catalog/stored_privileges.h"
 
+#include <algorithm>
 #include <set>
 #include <vector>
 
@@ -18,64 +19,52 @@ constexpr uint16_t kSchemaStickyBit = 01000;
 
 bool HasOwnFiles(ObjectType type) { return type == ObjectType::kTable || type == ObjectType::kSequence; }
 
-// Visits a directory before it lists it, so that a file which is created meanwhile inherits the change or is visited.
-// A file that refuses the change does not stop the others from getting it.
-Status VisitTree(dfs::FileSystem& files, const dfs::FileStatus& top, const std::function<Status(const dfs::FileStatus&)>& visit) {
-  Status refused = visit(top);
-  if (refused.code() != Code::kPermissionDenied) TUSK_TRY(refused);
-  if (!top.is_directory) return refused;
-  TUSK_ASSIGN(const auto entries, files.List(top.path));
-  for (const dfs::FileStatus& entry : entries) {
-    if (!entry.symlink.empty()) continue;
-    const Status visited = VisitTree(files, entry, visit);
-    // The files of commits and row logs come and go.
-    if (visited.code() == Code::kNotFound) continue;
-    if (visited.code() != Code::kPermissionDenied) TUSK_TRY(visited);
-    if (refused.ok()) refused = visited;
-  }
-  return refused;
-}
+using AttributeChanges = std::vector<dfs::AttributeChange>;
+using ChangeKind = dfs::AttributeChange::Kind;
+using ChangeScope = dfs::AttributeChange::Scope;
 
 // The access entries that are to be written and removed.
 struct AclUpdate {
   dfs::AclEntries written, removed;
 };
 
-Status ApplyAclUpdate(dfs::FileSystem& files, const dfs::FileStatus& file, ObjectType type, AclUpdate update) {
+AclUpdate UpdateOfFiles(ObjectType type, AclUpdate update) {
+  for (dfs::AclEntry& entry : update.written) entry.permission &= kReadAndWriteBits;
+  // Only its owner may write a definition, whatever entries it has inherited for groups.
+  if (type == ObjectType::kDefinition) update.written.push_back({AclScope::kAccess, AclType::kMask, "", kReadBit});
+  return update;
+}
+
+AclUpdate UpdateOfDirectories(ObjectType type, AclUpdate update) {
   const auto add_defaults = [](dfs::AclEntries* entries) {
     for (dfs::AclEntry entry : dfs::AclEntries(*entries)) {
       entry.scope = AclScope::kDefault;
       entries->push_back(std::move(entry));
     }
   };
-  if (!file.is_directory) {
-    for (dfs::AclEntry& entry : update.written) entry.permission &= kReadAndWriteBits;
-    // Only its owner may write a definition, whatever entries it has inherited for groups.
-    if (type == ObjectType::kDefinition) update.written.push_back({AclScope::kAccess, AclType::kMask, "", kReadBit});
-  } else {
-    add_defaults(&update.removed);
-    // The relations of a schema inherit nothing from it.
-    if (HasOwnFiles(type)) {
-      add_defaults(&update.written);
-      update.written.push_back({AclScope::kDefault, AclType::kUser, std::string(dfs::kDirectoryOwnerName), 0});
-    }
-  }
-  if (!update.removed.empty()) TUSK_TRY(files.ChangeAcl(file.path, dfs::AclChange::kRemoveEntries, update.removed));
-  return update.written.empty() ? OkStatus() : files.ChangeAcl(file.path, dfs::AclChange::kModify, update.written);
+  add_defaults(&update.removed);
+  // The relations of a schema inherit nothing from it.
+  if (!HasOwnFiles(type)) return update;
+  add_defaults(&update.written);
+  update.written.push_back({AclScope::kDefault, AclType::kUser, std::string(dfs::kDirectoryOwnerName), 0});
+  return update;
 }
 
-Status UpdateAcls(dfs::FileSystem& files, const std::string& path, ObjectType type, const AclUpdate& update) {
-  TUSK_ASSIGN(const dfs::FileStatus top, files.Stat(path));
-  // The state of a continuous view holds rows of its inputs, which the view's readers need not be allowed to see.
-  const std::string view_state = top.path + "/" + std::string(kViewStateDirectory) + "/";
-  const auto apply = [&](const dfs::FileStatus& file) {
-    return (file.path + "/").starts_with(view_state) ? OkStatus() : ApplyAclUpdate(files, file, type, update);
+void AddAclChanges(const std::string& path, ObjectType type, const AclUpdate& update, AttributeChanges* changes) {
+  const auto add = [&](ChangeScope scope, const AclUpdate& part) {
+    // The state of a continuous view holds rows of its inputs, which the view's readers need not be allowed to see.
+    const std::string except(kViewStateDirectory);
+    if (!part.removed.empty()) changes->push_back({ChangeKind::kRemoveAclEntries, scope, path, except, part.removed});
+    if (!part.written.empty()) changes->push_back({ChangeKind::kModifyAcl, scope, path, except, part.written});
   };
-  return HasOwnFiles(type) ? VisitTree(files, top, apply) : apply(top);
+  if (type == ObjectType::kDefinition) return add(ChangeScope::kItself, UpdateOfFiles(type, update));
+  if (type == ObjectType::kSchema) return add(ChangeScope::kItself, UpdateOfDirectories(type, update));
+  add(ChangeScope::kDirectories, UpdateOfDirectories(type, update));
+  add(ChangeScope::kFiles, UpdateOfFiles(type, update));
 }
 
 // Writes only the entries that change, so that concurrent changes for different grantees do not undo each other.
-AclUpdate PlanAclUpdate(const dfs::AclStatus& acl, const AccessList& after, const std::string& grantee) {
+AclUpdate PlanAclUpdate(const dfs::AclStatus& acl, const AccessList& after, const std::set<std::string>& grantees) {
   AclUpdate update;
   std::map<std::string, uint8_t> stored;
   auto of_group = static_cast<uint8_t>(acl.mode >> 3 & 7);
@@ -84,7 +73,7 @@ AclUpdate PlanAclUpdate(const dfs::AclStatus& acl, const AccessList& after, cons
     if (entry.type == AclType::kUser && entry.name != dfs::kDirectoryOwnerName) stored[entry.name] = entry.permission;
     if (entry.type == AclType::kGroup && entry.name.empty()) of_group &= entry.permission;
   }
-  std::set<std::string> users{grantee};
+  std::set<std::string> users = grantees;
   for (const auto& [user, access] : stored) users.insert(user);
   for (const auto& [user, access] : after.access) users.insert(user);
   users.erase(kPublicGrantee);
@@ -92,10 +81,10 @@ AclUpdate PlanAclUpdate(const dfs::AclStatus& acl, const AccessList& after, cons
     const auto found = after.access.find(user);
     const uint8_t access = found == after.access.end() ? uint8_t{0} : found->second;
     // This also keeps an entry that the mask has switched off from coming back with the next mask.
-    if (user != grantee && access == stored[user]) continue;
+    if (!grantees.contains(user) && access == stored[user]) continue;
     (access == 0 ? update.removed : update.written).push_back({AclScope::kAccess, AclType::kUser, user, access});
   }
-  if (grantee == kPublicGrantee) {
+  if (grantees.contains(kPublicGrantee)) {
     const uint8_t access = after.access.at(kPublicGrantee);
     update.written.push_back({AclScope::kAccess, AclType::kOther, "", access});
     // The members of the owning group belong to PUBLIC, unless somebody has given the group other rights.
@@ -106,6 +95,34 @@ AclUpdate PlanAclUpdate(const dfs::AclStatus& acl, const AccessList& after, cons
 
 Privileges GrantedIn(const AccessList& list, const std::string& grantee) {
   return list.granted.contains(grantee) ? list.granted.at(grantee) : Privileges{0};
+}
+
+void AddChangesOfGrantees(const std::string& path, const dfs::AclStatus& acl, const AccessList& list,
+                          const std::set<std::string>& grantees, AttributeChanges* changes) {
+  const AclUpdate update = PlanAclUpdate(acl, list, grantees);
+  // The attributes come first, because an entry without one stands for all that its access allows.
+  std::set<std::string> changed = grantees;
+  for (const dfs::AclEntry& entry : update.written) {
+    if (entry.type == AclType::kUser) changed.insert(entry.name);
+  }
+  for (const std::string& name : changed)
+    changes->push_back({.kind = ChangeKind::kWriteXattr, .path = path, .xattr = PrivilegeAttribute(name, GrantedIn(list, name))});
+  // In a sticky directory, a user with CREATE cannot remove or rename the relations of others.
+  const auto may_create = [&list](const std::string& name) { return (GrantedIn(list, name) & privilege::kCreate) != 0; };
+  if (list.type == ObjectType::kSchema && std::ranges::any_of(grantees, may_create) && (acl.mode & kSchemaStickyBit) == 0)
+    changes->push_back(
+        {.kind = ChangeKind::kChangeMode, .path = path, .mode = static_cast<uint16_t>(acl.mode | kSchemaStickyBit)});
+  AddAclChanges(path, list.type, update, changes);
+  for (const std::string& name : changed) {
+    const uint8_t access = list.access.contains(name) ? list.access.at(name) : uint8_t{0};
+    if (GrantedIn(list, name) == ImpliedPrivileges(list.type, access))
+      changes->push_back({.kind = ChangeKind::kRemoveXattr, .path = path, .xattr = {PrivilegeAttribute(name, 0).name, ""}});
+  }
+}
+
+Status ApplyAttributeChanges(dfs::FileSystem& files, AttributeChanges changes) {
+  TUSK_ASSIGN(const dfs::ChangeOutcome outcome, dfs::ChangeAtomically(files, {.attributes = std::move(changes)}));
+  return outcome.unfinished;
 }
 
 }  // namespace
@@ -138,45 +155,55 @@ Result<bool> HoldsAny(dfs::FileSystem& files, const std::string& path, const Acc
   return false;
 }
 
-Result<Privileges> ChangeGranted(dfs::FileSystem& files, const std::string& path, ObjectType type, const std::string& grantee,
-                                 const std::function<Privileges(Privileges)>& change) {
-  TUSK_ASSIGN(const dfs::AclStatus acl, files.GetAcl(path));
-  TUSK_ASSIGN(const auto attributes, files.GetXattrs(path, {}));
-  AccessList list = DecodeAccessList(type, acl, attributes);
-  const Privileges privileges = change(GrantedIn(list, grantee));
-  SetGranted(grantee, privileges, &list);
-  const AclUpdate update = PlanAclUpdate(acl, list, grantee);
+Result<PrivilegePlan::Object*> PrivilegePlan::Find(const std::string& path, ObjectType type) {
+  if (const auto known = objects_.find(path); known != objects_.end()) return &known->second;
+  TUSK_ASSIGN(const dfs::AclStatus acl, files_.GetAcl(path));
+  TUSK_ASSIGN(const auto attributes, files_.GetXattrs(path, {}));
+  return &objects_.emplace(path, Object{acl, DecodeAccessList(type, acl, attributes)}).first->second;
+}
 
-  // The attributes come first, because an entry without one stands for all that its access allows.
-  std::set<std::string> changed{grantee};
-  for (const dfs::AclEntry& entry : update.written) {
-    if (entry.type == AclType::kUser) changed.insert(entry.name);
-  }
-  for (const std::string& name : changed)
-    TUSK_TRY(files.SetXattr(path, PrivilegeAttribute(name, GrantedIn(list, name)), dfs::XattrWrite::kAny));
-  // In a sticky directory, a user with CREATE cannot remove or rename the relations of others.
-  if (type == ObjectType::kSchema && (privileges & privilege::kCreate) != 0 && (acl.mode & kSchemaStickyBit) == 0)
-    TUSK_TRY(files.SetPermission(path, acl.mode | kSchemaStickyBit));
-  TUSK_TRY(UpdateAcls(files, path, type, update));
-  for (const std::string& name : changed) {
-    const uint8_t access = list.access.contains(name) ? list.access.at(name) : uint8_t{0};
-    if (GrantedIn(list, name) != ImpliedPrivileges(type, access)) continue;
-    const Status removed = files.RemoveXattr(path, PrivilegeAttribute(name, 0).name);
-    if (removed.code() != Code::kFailedPrecondition) TUSK_TRY(removed);
-  }
+Result<AccessList> PrivilegePlan::ListOf(const std::string& path, ObjectType type) {
+  TUSK_ASSIGN(const Object* const object, Find(path, type));
+  return object->list;
+}
+
+Result<Privileges> PrivilegePlan::ChangeGranted(const std::string& path, ObjectType type, const std::string& grantee,
+                                                const std::function<Privileges(Privileges)>& change) {
+  TUSK_ASSIGN(Object* const object, Find(path, type));
+  const Privileges privileges = change(GrantedIn(object->list, grantee));
+  SetGranted(grantee, privileges, &object->list);
+  object->grantees.insert(grantee);
   return privileges;
 }
 
-Status KeepOwnerOfNewFiles(dfs::FileSystem& files, const std::string& table) {
-  return UpdateAcls(files, table, ObjectType::kTable, {});
+Status PrivilegePlan::ChangeOwner(const std::string& path, ObjectType type, const std::string& owner) {
+  TUSK_ASSIGN(Object* const object, Find(path, type));
+  object->list.owner = owner;
+  for (const ChangeScope scope :
+       HasOwnFiles(type) ? std::vector{ChangeScope::kDirectories, ChangeScope::kFiles} : std::vector{ChangeScope::kItself})
+    first_changes_.push_back({.kind = ChangeKind::kChangeOwner, .scope = scope, .path = path, .owner = owner});
+  // As in PostgreSQL, what had been granted to the new owner does not outlast the ownership.
+  return ChangeGranted(path, type, owner, [](Privileges) { return Privileges{0}; }).status();
 }
 
-Status ChangeOwner(dfs::FileSystem& files, const std::string& path, ObjectType type, const std::string& owner) {
-  TUSK_ASSIGN(const dfs::FileStatus top, files.Stat(path));
-  const auto give = [&](const dfs::FileStatus& file) { return files.SetOwner(file.path, owner, ""); };
-  TUSK_TRY(HasOwnFiles(type) ? VisitTree(files, top, give) : give(top));
-  // As in PostgreSQL, what had been granted to the new owner does not outlast the ownership.
-  return ChangeGranted(files, path, type, owner, [](Privileges) { return Privileges{0}; }).status();
+void PrivilegePlan::SetXattr(const std::string& path, dfs::Xattr xattr) {
+  first_changes_.push_back({.kind = ChangeKind::kWriteXattr, .path = path, .xattr = std::move(xattr)});
+}
+
+AttributeChanges PrivilegePlan::Changes() const {
+  AttributeChanges changes = first_changes_;
+  for (const auto& [path, object] : objects_) {
+    if (!object.grantees.empty()) AddChangesOfGrantees(path, object.stored, object.list, object.grantees, &changes);
+  }
+  return changes;
+}
+
+Status PrivilegePlan::Apply() const { return ApplyAttributeChanges(files_, Changes()); }
+
+Status KeepOwnerOfNewFiles(dfs::FileSystem& files, const std::string& table) {
+  AttributeChanges changes;
+  AddAclChanges(table, ObjectType::kTable, {}, &changes);
+  return ApplyAttributeChanges(files, std::move(changes));
 }
 
 }  // namespace tusk::sql::catalog

@@ -41,19 +41,20 @@ class TableCommit {
 
   // The entry, under a name that nobody reads; again where it must tell a later time than a version that has come since.
   Status Write() {
+    if (change_.only_checks) return OkStatus();
     if (!unfinished_.empty() && (!tells_time_ || written_ms_ > seen_ms_)) return OkStatus();
     // A table that cannot be made leaves no folder.
     if (change_.base == nullptr) TUSK_TRY(CommitText(change_, author_, 0).status());
     const std::string name = unfinished_.empty() ? UnfinishedName() : unfinished_;
     // Only a new table makes its folder: one that was dropped stays away.
-    const auto entry = fs_.Create(
-        LogFolder(change_.folder) + "/" + name,
-        {.overwrite = true, .create_parents = change_.base == nullptr, .bytes_follow = !change_.only_checks, .durable = true});
+    const auto entry =
+        fs_.Create(LogFolder(change_.folder) + "/" + name,
+                   {.overwrite = true, .create_parents = change_.base == nullptr, .bytes_follow = true, .durable = true});
     if (!entry.ok()) return WriteError(entry.status());
     unfinished_ = name;
     // VACUUM compares the times of removals with the NameNode's clock, so they are taken from it.
     written_ms_ = std::max((*entry)->file().modified_ms, tells_time_ ? seen_ms_ + 1 : 0);
-    TUSK_ASSIGN(const std::string lines, change_.only_checks ? std::string() : CommitText(change_, author_, written_ms_));
+    TUSK_ASSIGN(const std::string lines, CommitText(change_, author_, written_ms_));
     Status written = (*entry)->Write(lines);
     if (written.ok()) written = (*entry)->Close();
     return written.ok() ? written : WriteError(written);
@@ -83,7 +84,6 @@ class TableCommit {
       seen_ = file.log.version;
       seen_inode_ = file.inode.value();
       seen_ms_ = std::max(file.modified_ms, entry.info.in_commit_ms.value_or(0));
-      latest_seen_ms_ = std::max(latest_seen_ms_, file.modified_ms);
       if (entry.info.id == author_.id) {
         found_ = seen_;
         return OkStatus();
@@ -96,16 +96,9 @@ class TableCommit {
     return verdict.ok() && !concurrent.empty() ? change_.check_concurrent_rows(concurrent) : verdict;
   }
 
-  // Returns the latest time of this entry and of those that it is put on top of.
-  Result<int64_t> LatestTime() const {
-    TUSK_ASSIGN(const dfs::FileStatus own, fs_.Stat(Step().from));
-    return std::max(own.modified_ms, latest_seen_ms_);
-  }
-  Status SetTime(int64_t time_ms) const { return fs_.SetTimes(Step().from, time_ms, time_ms); }
-
   // Whether this commit's own entry has its name in the log, at the place to which `moves` take the table.
   Result<bool> IsPublishedAfter(const std::vector<dfs::RenameStep>& moves) const {
-    const std::string folder = FolderAfter(moves);
+    const std::string folder = dfs::PathAfterRenames(moves, change_.folder);
     TUSK_ASSIGN(const bool exists, fs_.Exists(LogFolder(folder) + "/" + CommitName(seen_ + 1)));
     if (!exists) return false;
     TUSK_ASSIGN(const CommitEntry entry, ReadCommitFile(fs_, folder, CommitName(seen_ + 1)));
@@ -113,8 +106,8 @@ class TableCommit {
   }
 
   // A step that is still on its way finds nothing to rename.
-  void Discard(const std::vector<dfs::RenameStep>& done_moves = {}) {
-    if (!unfinished_.empty()) (void)fs_.Delete(LogFolder(FolderAfter(done_moves)) + "/" + unfinished_, false, dfs::Trash::kSkip);
+  void Discard() {
+    if (!unfinished_.empty()) (void)fs_.Delete(LogFolder(change_.folder) + "/" + unfinished_, false, dfs::Trash::kSkip);
     unfinished_.clear();
   }
   dfs::RenameStep Step() const {
@@ -122,8 +115,9 @@ class TableCommit {
     CHECK(!found_) << "a commit that is already in the log of " << change_.folder << " must not be published again";
     return {LogFolder(change_.folder) + "/" + unfinished_, LogFolder(change_.folder) + "/" + CommitName(seen_ + 1)};
   }
-  int64_t Done(const std::vector<dfs::RenameStep>& moves) {  // the step was taken; which version it is
-    if (change_.only_checks) return Discard(moves), seen_;
+  std::vector<dfs::PathCondition> Conditions() const { return IsNewestVersion(change_.folder, seen_, seen_inode_); }
+  int64_t Done() {  // the step was taken; which version it is
+    if (change_.only_checks) return seen_;
     unfinished_.clear();
     return seen_ + 1;
   }
@@ -137,14 +131,6 @@ class TableCommit {
   Status WriteError(const Status& status) const {
     if (status.code() == Code::kNotFound) return NotFound(change_.folder + " is no table any more");
     return status.WithContext("cannot write to the log of " + change_.folder);
-  }
-
-  std::string FolderAfter(const std::vector<dfs::RenameStep>& moves) const {
-    std::string folder = change_.folder;
-    for (const dfs::RenameStep& move : moves) {
-      if (folder == move.from || folder.starts_with(move.from + "/")) folder.replace(0, move.from.size(), move.to);
-    }
-    return folder;
   }
 
   // The files that a compaction replaces stay in the list, because its own files are not noted.
@@ -166,7 +152,7 @@ class TableCommit {
   uint64_t seen_inode_;
   int64_t seen_ms_;
   std::string unfinished_;
-  int64_t written_ms_ = 0, latest_seen_ms_ = 0;
+  int64_t written_ms_ = 0;
   std::optional<int64_t> found_;
   bool has_lost_track_ = false;
 };
@@ -202,18 +188,6 @@ Result<bool> CatchUpAll(const TableCommits& tables) {
   return true;
 }
 
-// Readers of a moment must find the commit in all of its tables or in none, see point_in_time.h.
-Status GiveEntriesOneTime(const TableCommits& tables) {
-  if (tables.size() == 1) return OkStatus();
-  int64_t latest_ms = 0;
-  for (const auto& table : tables) {
-    TUSK_ASSIGN(const int64_t time_ms, table->LatestTime());
-    latest_ms = std::max(latest_ms, time_ms);
-  }
-  for (const auto& table : tables) TUSK_TRY(table->SetTime(latest_ms));
-  return OkStatus();
-}
-
 std::vector<int64_t> FoundVersions(const TableCommits& tables) {
   std::vector<int64_t> versions;
   for (const auto& table : tables) versions.push_back(table->found().value_or(table->seen()));
@@ -221,81 +195,109 @@ std::vector<int64_t> FoundVersions(const TableCommits& tables) {
 }
 
 // The step was taken.
-std::vector<int64_t> NextVersions(const TableCommits& tables, const std::vector<dfs::RenameStep>& moves) {
+std::vector<int64_t> NextVersions(const TableCommits& tables) {
   std::vector<int64_t> versions;
-  for (const auto& table : tables) versions.push_back(table->Done(moves));
+  for (const auto& table : tables) versions.push_back(table->Done());
   return versions;
 }
 
-// Whether a step with `moves` has happened although it reported an error. Another writer may have given the same names, so the
-// names alone count only if the step publishes no log entry.
-Result<bool> HasMoved(dfs::FileSystem& fs, const TableCommits& tables, const std::vector<dfs::RenameStep>& moves) {
-  bool has_entries = false;
+// Whether a step with `moves` has happened although it reported an error. Another writer may have given the same names, so only
+// the log entries count.
+Result<bool> HasMoved(const TableCommits& tables, const std::vector<dfs::RenameStep>& moves) {
   for (const auto& table : tables) {
     if (table->change().only_checks) continue;
-    has_entries = true;
     TUSK_ASSIGN(const bool published, table->IsPublishedAfter(moves));
     if (published) return true;
   }
-  if (has_entries) return false;
-  TUSK_ASSIGN(const bool stayed, fs.Exists(moves.back().from));
-  TUSK_ASSIGN(const bool arrived, fs.Exists(moves.back().to));
-  return arrived && !stayed;
+  return false;
 }
 
-Result<std::vector<int64_t>> CommitAll(dfs::FileSystem& fs, const TableCommits& tables,
-                                       const std::vector<dfs::RenameStep>& moves) {
+// The entries get the time of the step, so readers of a moment find the commit in all of its tables or in none (point_in_time.h).
+dfs::AtomicChange WithEntries(const TableCommits& tables, dfs::AtomicChange step) {
+  std::vector<dfs::RenameStep> entries;
+  for (const auto& table : tables) {
+    if (table->change().only_checks) {
+      std::ranges::copy(table->Conditions(), std::back_inserter(step.conditions));
+    } else {
+      entries.push_back(table->Step());
+    }
+  }
+  step.renames.insert(step.renames.begin(), entries.begin(), entries.end());
+  step.touched_renames += entries.size();
+  return step;
+}
+
+// Finds out whether a step that has ended with `error` has happened all the same. After this it has, or never will.
+Result<Committed> SettleStep(const TableCommits& tables, const std::vector<dfs::RenameStep>& moves, const Status& error) {
+  if (std::ranges::all_of(tables, [](const auto& table) { return table->change().only_checks; })) return error;
+  for (const auto& table : tables) table->Discard();
+  if (!moves.empty()) {  // a log that has moved is not where it was
+    TUSK_ASSIGN(const bool moved, HasMoved(tables, moves));
+    if (moved) return Committed{NextVersions(tables)};
+  }
+  const Result<bool> happened = CatchUpAll(tables);
+  if (happened.ok() && *happened) return Committed{FoundVersions(tables)};
+  // Callers take kAborted for proof that nothing was committed, and a log that was cleaned up meanwhile proves nothing.
+  if (std::ranges::none_of(tables, &TableCommit::has_lost_track)) TUSK_TRY(happened.status());
+  return error.WithContext("cannot commit to " + tables.front()->change().folder);
+}
+
+Result<Committed> CommitAll(dfs::FileSystem& fs, const TableCommits& tables, const PlanStep& plan) {
   Random random(SecureRandom64());
-  std::vector<dfs::RenameStep> steps;
-  Status taken;
+  std::vector<dfs::RenameStep> renames;
+  Status refused;
   for (int attempt = 0; attempt < kMaxCommitAttempts; ++attempt) {
     // Who lost waits less than a commit takes: who won has a new one to write first, which is when the others get their turn.
     if (attempt > 1) std::this_thread::sleep_for(std::chrono::milliseconds(random.Below(kMaxPauseMillis)));
     for (const auto& table : tables) TUSK_TRY(table->Write());
     TUSK_ASSIGN(const bool found, CatchUpAll(tables));
-    if (found) return FoundVersions(tables);
-    const std::vector<dfs::RenameStep> before = std::exchange(steps, {});
+    if (found) return Committed{FoundVersions(tables)};
     for (const auto& table : tables) {
       TUSK_TRY(table->Write());
       if (table->change().await_files) TUSK_TRY(table->change().await_files());
-      const dfs::RenameStep step = table->Step();
-      steps.push_back(step);
-      // Taking the next version's name and giving it back proves that nobody else has committed, and no reader sees it.
-      if (table->change().only_checks) steps.push_back({step.to, step.from});
     }
-    steps.insert(steps.end(), moves.begin(), moves.end());
-    if (steps == before) return taken;  // nobody has committed since, so it is a name that `moves` gives
-    TUSK_TRY(GiveEntriesOneTime(tables));
-    const Status renamed = fs.RenameAll(steps);
-    if (renamed.ok()) return NextVersions(tables, moves);
-    taken = renamed;
-    if (renamed.code() == Code::kAlreadyExists) continue;
-    // Whether it happened may be unknown: after this it has, or never will.
-    for (const auto& table : tables) table->Discard();
-    if (!moves.empty()) {  // a log that has moved is not where it was
-      TUSK_ASSIGN(const bool moved, HasMoved(fs, tables, moves));
-      if (moved) return NextVersions(tables, moves);
-    }
-    const Result<bool> happened = CatchUpAll(tables);
-    if (happened.ok() && *happened) return FoundVersions(tables);
-    // Callers take kAborted for proof that nothing was committed, and a log that was cleaned up meanwhile proves nothing.
-    if (std::ranges::none_of(tables, &TableCommit::has_lost_track)) TUSK_TRY(happened.status());
-    return renamed.WithContext("cannot commit to " + tables.front()->change().folder);
+    TUSK_ASSIGN(const dfs::AtomicChange planned, plan());
+    const dfs::AtomicChange step = WithEntries(tables, planned);
+    const bool is_same = std::exchange(renames, step.renames) == step.renames;
+    // Nobody has committed since, so the name that is taken is one that the moves give.
+    if (is_same && refused.code() == Code::kAlreadyExists) return refused;
+    Result<dfs::ChangeOutcome> outcome = dfs::ChangeAtomically(fs, step);
+    if (outcome.ok()) return Committed{NextVersions(tables), std::move(*outcome)};
+    refused = outcome.status();
+    if (refused.code() != Code::kAlreadyExists && !dfs::IsFailedCondition(refused))
+      return SettleStep(tables, planned.renames, refused);
   }
-  return Aborted("others have committed to " + tables.front()->change().folder + " all the time; run the statement again");
+  const std::string busy =
+      dfs::IsFailedCondition(refused) || tables.empty() ? refused.subject() : tables.front()->change().folder;
+  return Aborted("others have committed to " + busy + " all the time; run the statement again");
 }
 
 }  // namespace
 
+std::vector<dfs::PathCondition> IsNewestVersion(const std::string& folder, int64_t version, uint64_t log_inode) {
+  std::vector<dfs::PathCondition> conditions{dfs::PathCondition::Absent(LogFolder(folder) + "/" + CommitName(version + 1))};
+  if (log_inode != 0)
+    conditions.push_back({.path = LogFolder(folder) + "/" + CommitName(version), .inode = dfs::InodeId(log_inode)});
+  return conditions;
+}
+
 Result<std::vector<int64_t>> Commit(dfs::FileSystem& fs, const std::vector<Change>& changes, const std::string& id,
                                     const std::string& user, const CheckpointFormat& format,
                                     const std::vector<dfs::RenameStep>& moves) {
-  TUSK_TRY(CheckChanges(changes, id));
   if (changes.empty()) return std::vector<int64_t>();
+  const PlanStep plan = [&moves]() -> Result<dfs::AtomicChange> { return dfs::AtomicChange{.renames = moves}; };
+  TUSK_ASSIGN(Committed committed, CommitWith(fs, changes, id, user, format, plan));
+  return std::move(committed.versions);
+}
+
+Result<Committed> CommitWith(dfs::FileSystem& fs, const std::vector<Change>& changes, const std::string& id,
+                             const std::string& user, const CheckpointFormat& format, const PlanStep& plan) {
+  TUSK_TRY(CheckChanges(changes, id));
   const Author author{id, user};
   TableCommits tables;
   for (const Change& change : changes) tables.push_back(std::make_unique<TableCommit>(fs, change, author));
-  TUSK_ASSIGN(std::vector<int64_t> versions, CommitAll(fs, tables, moves));
+  TUSK_ASSIGN(Committed committed, CommitAll(fs, tables, plan));
+  const std::vector<int64_t>& versions = committed.versions;
   CHECK_EQ(versions.size(), changes.size());
   for (size_t i = 0; i < changes.size(); ++i) {
     const Metadata& metadata = changes[i].metadata ? *changes[i].metadata : changes[i].base->metadata;
@@ -310,7 +312,7 @@ Result<std::vector<int64_t>> Commit(dfs::FileSystem& fs, const std::vector<Chang
       write();
     }
   }
-  return versions;
+  return committed;
 }
 
 }  // namespace tusk::sql::tables

@@ -1,10 +1,11 @@
 // Which version a table had at a moment, so that a transaction can read any number of tables as of that moment.
 //
-// A commit belongs to the moment if its log entry, and all entries before it, were written by then, by the NameNode's clock. Such
-// a commit has read only commits that belong to it, too. The entries of a commit to several tables get one time (commit.cc),
-// so it belongs to the moment in all of them or in none.
+// A commit belongs to the moment if its log entry, and all entries before it, have times up to then, by the NameNode's clock. Such
+// a commit has read only commits that belong to it, too. The entries of a commit get the time of its step (commit.cc), so it
+// belongs to the moment in all of its tables or in none.
 //
-// An entry is written shortly before it is published, so the answer is final only when no entry of that age is unpublished.
+// The entries of other engines keep the time at which they were written, shortly before they are published. So the answer is final
+// only when no entry of that age is unpublished.
 // Errors: those of the file system. Thread: any.
 #pragma once
 

@@ -1,7 +1,7 @@
 // The log of a table, FOLDER/_delta_log/NNNNNNNNNNNNNNNNNNNN.json with its checkpoints: reading it, and adding to it.
 //
 // A version is whole or not there: its file is written elsewhere and renamed to its name, which must be free. Those of several tables appear in one step
-// of the NameNode (FileSystem::RenameAll).
+// of the NameNode (dfs/client/atomic_change.h).
 //
 // Errors:     kNotFound: no table there; kUnimplemented: it needs a newer protocol than this program knows, and which feature; kCorruption.
 // Thread:     any; no state of its own.
@@ -18,6 +18,7 @@
 #include <vector>
 
 #include "common/base/result.h"
+#include "dfs/client/atomic_change.h"
 #include "dfs/client/file_system.h"
 #include "sqlgateway/storage/tables/action.h"
 #include "sqlgateway/storage/tables/snapshot.h"
@@ -85,5 +86,19 @@ struct Change {
 Result<std::vector<int64_t>> Commit(dfs::FileSystem& fs, const std::vector<Change>& changes, const std::string& id,
                                     const std::string& user, const CheckpointFormat& format,
                                     const std::vector<dfs::RenameStep>& moves = {});
+
+// Returns what else belongs to a commit's step. It is called before each attempt, and so again when one of its conditions has
+// failed. Its error ends the commit, which has not happened then.
+using PlanStep = std::function<Result<dfs::AtomicChange>()>;
+struct Committed {
+  std::vector<int64_t> versions;
+  dfs::ChangeOutcome outcome{};
+};
+// Like Commit, and `changes` may be empty.
+Result<Committed> CommitWith(dfs::FileSystem& fs, const std::vector<Change>& changes, const std::string& id,
+                             const std::string& user, const CheckpointFormat& format, const PlanStep& plan);
+
+// The conditions under which the table has no later version than this one. `log_inode` is as in Snapshot.
+std::vector<dfs::PathCondition> IsNewestVersion(const std::string& folder, int64_t version, uint64_t log_inode);
 
 }  // namespace tusk::sql::tables

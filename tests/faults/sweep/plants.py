@@ -24,7 +24,7 @@ PLANTS = (
     Plant("vacuum/table", r" delete .*parquet", "a failed deletion is ignored"),
     Plant("views/files", r" list .*/in$", "an input directory that cannot be listed is empty"),
     Plant("ingest/load", r"disk_read .*jsonl", "a failed read of the input is its end"),
-    Plant("subscriptions/postgres", r" rename_all", "a failed commit is ignored"),
+    Plant("subscriptions/postgres", r" atomic_change", "a failed commit is ignored"),
     Plant("sorted-tables/takeover", r" list .*/logs/", "a dead server's log that cannot be listed is empty"),
     Plant("flows/run", r" delete .*/out$", "a failure to remove a step's old output is ignored"),
 )

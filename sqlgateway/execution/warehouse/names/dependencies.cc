@@ -1,17 +1,17 @@
 #include "sqlgateway/execution/warehouse/names/dependencies.h"
 
-#include <glog/logging.h>
-
 #include <utility>
 
 #include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/engine_calls.h"
+#include "sqlgateway/execution/warehouse/names/engine_references.h"
 #include "sqlgateway/execution/warehouse/names/indexed_dependencies.h"
 #include "sqlgateway/execution/warehouse/names/user_objects.h"
 #include "sqlgateway/execution/warehouse/properties/field_properties.h"
 #include "sqlgateway/execution/warehouse/properties/table_properties.h"
 #include "sqlgateway/language/dialect/system_names.h"
 #include "sqlgateway/language/dialect/writer.h"
+#include "sqlgateway/storage/catalog/catalog_versions.h"
 #include "sqlgateway/storage/tables/keys.h"
 
 namespace tusk::sql::warehouse {
@@ -93,6 +93,11 @@ std::optional<catalog::Relation> ResolveReference(NameResolver& names, const dia
   return dialect::SystemRelation("", name.name).empty() ? FindInPath(names, name, path) : std::nullopt;
 }
 
+std::vector<dialect::Reference> ReferencesInAnySyntax(engine::Engine& engine, const StoredText& text) {
+  std::vector<dialect::Reference> references = ReferencesOf(text);
+  return references.empty() && text.role == TextRole::kQuery ? RelationsInEngineQuery(engine, text.text) : references;
+}
+
 class DependentFinder {
  public:
   DependentFinder(NameResolver& names, const ObjectId& object) : names_(names), object_(object) {}
@@ -115,7 +120,7 @@ class DependentFinder {
     // Most texts need not be parsed. A name with a quote is spelled differently in them.
     if (wanted.find_first_of("\"'") == wanted.npos && text.text.find(wanted) == text.text.npos) return {};
     std::vector<dialect::Reference> references;
-    for (dialect::Reference& reference : ReferencesOf(text)) {
+    for (dialect::Reference& reference : ReferencesInAnySyntax(names_.engine(), text)) {
       if (reference.kind == ReferenceKind::kColumn) continue;
       dialect::Name name = NameIn(reference);
       if (object_.kind != ObjectId::Kind::kSchema && (KindReferredTo(reference) != object_.kind || name.name != wanted)) continue;
@@ -195,9 +200,9 @@ std::vector<dialect::Reference> ReferencesOf(const StoredText& text) {
   return dialect::ReferencesAfter(prefix, text.text);
 }
 
-std::vector<std::string> RelationNamesIn(const StoredText& text) {
+std::vector<std::string> RelationNamesIn(engine::Engine& engine, const StoredText& text) {
   std::vector<std::string> names;
-  for (const dialect::Reference& reference : ReferencesOf(text)) {
+  for (const dialect::Reference& reference : ReferencesInAnySyntax(engine, text)) {
     if (reference.kind != ReferenceKind::kColumn && KindReferredTo(reference) == ObjectId::Kind::kRelation)
       names.push_back(NameIn(reference).name);
   }
@@ -215,30 +220,39 @@ bool RefersToOthers(tables::Metadata metadata) {
   return refers;
 }
 
+bool HasEngineSyntax(const Dependent& dependent) { return ReferencesOf(dependent.text).empty(); }
+
 std::vector<Dependent> DependentsOf(NameResolver& names, const ObjectId& object) {
+  const SearchRights rights(names);
+  if (names.reads().dependents.empty()) {
+    const auto versions = catalog::CatalogVersions::Read(names.catalog().files(), names.catalog().warehouse());
+    names.NoteIfReadFailure(versions.status());
+    names.reads().references_version = versions.ok() ? versions->Of(catalog::CatalogPart::kReferences) : std::nullopt;
+    names.mentions().Invalidate();
+  }
   DependentFinder finder(names, object);
-  if (const auto holders = object.kind == ObjectId::Kind::kRelation ? ObjectsMentioning(names, object.name.name) : std::nullopt) {
-    for (const catalog::Relation& holder : *holders) {
+  if (object.kind == ObjectId::Kind::kRelation) {
+    for (const catalog::Relation& holder : ObjectsMentioning(names, object.name.name)) {
       if (!holder.is_table()) {
         finder.Search(holder, *holder.definition);
       } else if (const auto table = names.SnapshotEvenUnreadable(holder); table.ok()) {
         finder.Search(holder, (*table)->metadata);
       }
     }
-    return finder.Take();
-  }
-  size_t objects = 0;
-  for (const std::string_view prefix : {std::string_view(), catalog::kTypeFile, catalog::kFunctionFile}) {
-    for (const catalog::Relation& holder : names.All(prefix)) {
-      ++objects;
-      if (holder.definition && !holder.is_table()) finder.Search(holder, *holder.definition);
+  } else {
+    for (const std::string_view prefix : {std::string_view(), catalog::kTypeFile, catalog::kFunctionFile}) {
+      for (const catalog::Relation& holder : names.All(prefix)) {
+        if (holder.definition && !holder.is_table()) finder.Search(holder, *holder.definition);
+      }
     }
+    for (const DependentTable& table : DependentTables(names)) finder.Search(table.relation, table.snapshot->metadata);
   }
-  for (const DependentTable& table : DependentTables(names)) finder.Search(table.relation, table.snapshot->metadata);
-  constexpr size_t kMaxObjectsWithoutIndex = 100;
-  const Status indexed = objects > kMaxObjectsWithoutIndex ? CompleteDependencyIndex(names) : OkStatus();
-  LOG_IF(WARNING, !indexed.ok()) << "dependencies are not indexed, so each DROP reads the whole catalog: " << indexed.message();
-  return finder.Take();
+  std::vector<Dependent> found = finder.Take();
+  // An earlier search for the object may have missed what this one finds, so only the first one counts.
+  std::set<uint32_t> oids;
+  for (const Dependent& dependent : found) oids.insert(dependent.holder.oid);
+  names.reads().dependents.try_emplace(object, std::move(oids));
+  return found;
 }
 
 std::string QualifyNames(NameResolver& names, const StoredText& text, bool with_functions) {

@@ -1,6 +1,6 @@
 // Finds what depends on a relation, a type or a function, by reading the texts and names that views, tables, domains and functions
-// hold, as the open transaction sees them. An index may say which to read (indexed_dependencies.h). Without it, tables are found by
-// their markers (catalog::kDependentFile), and what the user cannot list or read is not found.
+// hold, as the open transaction sees them. Tables are found by their markers (catalog::kDependentFile). A search has the
+// gateway's rights, and is repeated at the commit if anybody has added a reference meanwhile (catalog_conflicts.h).
 //
 // Thread: that of the NameResolver.
 #pragma once
@@ -14,15 +14,6 @@
 #include "sqlgateway/language/dialect/references.h"
 
 namespace tusk::sql::warehouse {
-
-struct ObjectId {
-  // All overloads of a function are one object. A schema stands for all objects in it.
-  enum class Kind { kRelation, kType, kFunction, kSchema };
-  Kind kind = Kind::kRelation;
-  // It has a schema. That of a kSchema has nothing else.
-  dialect::Name name{};
-  auto operator<=>(const ObjectId&) const = default;
-};
 
 // A part of a table or of a definition that can refer to other objects.
 struct StoredText {
@@ -58,7 +49,7 @@ void EditTexts(tables::Metadata* metadata, const TextEditor& edit);
 
 std::vector<dialect::Reference> ReferencesOf(const StoredText& text);
 // The names have no schemas.
-std::vector<std::string> RelationNamesIn(const StoredText& text);
+std::vector<std::string> RelationNamesIn(engine::Engine& engine, const StoredText& text);
 // Whether the table needs a marker.
 bool RefersToOthers(tables::Metadata metadata);
 
@@ -71,6 +62,8 @@ struct Dependent {
   // The references to the object. Their names have schemas.
   std::vector<dialect::Reference> references{};
 };
+// Whether the references were found by the engine's parser, and have no places in the text.
+bool HasEngineSyntax(const Dependent& dependent);
 std::vector<Dependent> DependentsOf(NameResolver& names, const ObjectId& object);
 
 // Returns the text with the schemas that the current search path gives its relations, sequences and types, and perhaps its functions.

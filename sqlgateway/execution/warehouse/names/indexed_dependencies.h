@@ -1,10 +1,9 @@
-// Keeps and reads the index of catalog/dependency_index.h. An object mentions the relations in its texts, and each part of its location.
-// A small catalog has no index.
+// Finds the objects that may refer to a name, as the open transaction sees them (mention_index.h), and keeps the markers of tables.
 //
 // Thread: that of the NameResolver.
 #pragma once
 
-#include <optional>
+#include <memory>
 #include <set>
 #include <string>
 #include <vector>
@@ -13,19 +12,27 @@
 
 namespace tusk::sql::warehouse {
 
-// Returns at least the objects that mention the name and that the user can find, or nothing if the index cannot tell.
-std::optional<std::vector<catalog::Relation>> ObjectsMentioning(NameResolver& names, const std::string& name);
+// Makes the catalog read with the rights of NameResolver::FilesToSearchWith while it exists.
+class SearchRights {
+ public:
+  explicit SearchRights(NameResolver& names) : catalog_(names.catalog()), own_(catalog_.shared_files()) {
+    catalog_.UseFiles(names.FilesToSearchWith());
+  }
+  ~SearchRights() { catalog_.UseFiles(own_); }
+  SearchRights(const SearchRights&) = delete;
+
+ private:
+  catalog::Catalog& catalog_;
+  const std::shared_ptr<dfs::FileSystem> own_;
+};
+
+// Returns at least the objects that mention the name, also those that the user cannot see. The resolver notes a failed read.
+std::vector<catalog::Relation> ObjectsMentioning(NameResolver& names, const std::string& name);
 
 // Returns the objects that get a name or a definition in the transaction.
 std::set<dialect::Name> RedefinedObjects(const Transaction& transaction);
-// This comes before their commit, in case the process is killed, and again after it, in case the index has been completed meanwhile.
-Status IndexObjects(NameResolver& names, const std::set<dialect::Name>& objects);
 
-// Compares the index with the whole catalog, unless it is complete.
-Status CompleteDependencyIndex(NameResolver& names);
-Status InvalidateDependencyIndex(NameResolver& names);
-
-// Gives the table a marker if it refers to other objects, so that DependentsOf finds it without an index.
+// Gives the table a marker if it refers to other objects, by which DependentsOf finds it.
 Status MarkIfDependent(Context& context, const dialect::Name& table, const tables::Metadata& metadata);
 
 }  // namespace tusk::sql::warehouse

@@ -18,6 +18,7 @@
 #include "sqlgateway/execution/warehouse/rows/unflushed_rows.h"
 #include "sqlgateway/execution/warehouse/sequences.h"
 #include "sqlgateway/language/dialect/references.h"
+#include "sqlgateway/storage/catalog/stored_privileges.h"
 #include "sqlgateway/storage/files/file_listing.h"
 #include "sqlgateway/storage/rowlog/dead_letters.h"
 #include "sqlgateway/storage/rowlog/segment.h"
@@ -204,7 +205,9 @@ Result<engine::Found> NameResolver::RowsAt(tables::SnapshotPtr snapshot, const s
 // `denied`: why the reader at hand cannot read the table's files.
 template <class T>
 Result<T> NameResolver::ByColumns(const catalog::Relation& table, const Status& denied, const std::function<Result<T>()>& read) {
-  if (table.owner == reader()) return denied;
+  const Status out_of_reach =
+      ConcurrentUpdate("Somebody has dropped " + table.name + ", and only that user can read its former rows.");
+  if (table.owner == reader()) return table.is_former ? out_of_reach : denied;
   auto files = files_of_(table.owner);
   if (!files.ok()) return denied;
   const auto files_before = catalog_.shared_files();
@@ -212,7 +215,14 @@ Result<T> NameResolver::ByColumns(const catalog::Relation& table, const Status& 
   const auto snapshot = catalog_.Snapshot(table.folder);
   NoteIfReadFailure(snapshot.status());
   std::set<std::string> columns = snapshot.ok() ? ColumnsFor(reader(), (*snapshot)->metadata) : std::set<std::string>();
-  Result<T> result = denied;
+  // A table in its owner's trash has kept its privileges, but others cannot reach it.
+  const auto list = table.is_former && snapshot.ok()
+                        ? catalog::ReadAccessList(catalog_.files(), table.folder, catalog::ObjectType::kTable)
+                        : NotFound("");
+  if (list.ok() && (catalog::PrivilegesOf(*list, reader()) & catalog::privilege::kSelect) != 0) {
+    for (const tables::Field& field : (*snapshot)->metadata.fields) columns.insert(field.name);
+  }
+  Result<T> result = table.is_former && !snapshot.ok() ? out_of_reach : denied;
   if (!columns.empty()) {
     const std::string reader_before = std::exchange(reader_, table.owner);
     granted_ = std::move(columns);

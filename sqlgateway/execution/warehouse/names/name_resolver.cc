@@ -12,8 +12,10 @@
 #include "sqlgateway/execution/warehouse/names/search_path.h"
 #include "sqlgateway/execution/warehouse/properties/field_properties.h"
 #include "sqlgateway/execution/warehouse/sequences.h"
+#include "sqlgateway/execution/warehouse/transactions/catalog_conflicts.h"
 #include "sqlgateway/execution/warehouse/transactions/table_locks.h"
 #include "sqlgateway/language/dialect/parse.h"
+#include "sqlgateway/storage/catalog/stored_privileges.h"
 #include "sqlgateway/storage/files/hive_table.h"
 #include "sqlgateway/values/protocol/sql_error.h"
 
@@ -95,9 +97,21 @@ Result<std::optional<catalog::Relation>> NameResolver::Find(const dialect::Name&
       if (name.schema.empty() && view_ == nullptr) continue;
       return PermissionDenied(access_.OfSchema(schema));
     }
+    if (found.ok()) found = Bind({schema, name.name}, std::move(*found));
     if (!found.ok() || *found) return found;
   }
   return std::optional<catalog::Relation>();
+}
+
+std::shared_ptr<dfs::FileSystem> NameResolver::FilesToSearchWith() {
+  const auto gateways = FilesOfGateway();
+  if (!gateways.ok()) return catalog_.shared_files();
+  if (!is_gateway_superuser_) {
+    const Result<bool> is_superuser = catalog::IsSuperuser(**gateways);
+    NoteIfReadFailure(is_superuser.status());
+    if (is_superuser.ok()) is_gateway_superuser_ = *is_superuser;
+  }
+  return is_gateway_superuser_ == true ? *gateways : catalog_.shared_files();
 }
 
 bool NameResolver::LacksUsage(const std::string& schema) {
@@ -199,10 +213,18 @@ Result<std::string> NameResolver::SchemaForNew(const dialect::Name& name, bool t
     TUSK_ASSIGN(const bool exists, SchemaExists(schema));
     if (!exists || (name.schema.empty() && LacksUsage(schema))) continue;
     TUSK_TRY(access_.Require(access_.OfSchema(schema), caller_.user, catalog::privilege::kCreate));
+    TUSK_TRY(NoteSchemaOfNewObject(*this, schema));
     return schema;
   }
   if (name.schema.empty()) return ToStatus({std::string(sqlstate::kUndefinedSchema), "no schema has been selected to create in"});
   return ToStatus({std::string(sqlstate::kUndefinedSchema), "schema \"" + name.schema + "\" does not exist"});
+}
+
+void NameResolver::NoteShape(const catalog::Relation& relation, const tables::Snapshot& committed, Ingested ingested) {
+  if (ingested == Ingested::kAll) transaction_.NoteGeneration(relation.folder, committed);
+  const auto bound = transaction_.reads().bindings.find({relation.schema, relation.name});
+  if (bound != transaction_.reads().bindings.end() && bound->second.inode == relation.inode)
+    bound->second.shape = GenerationOfTable(committed);
 }
 
 Result<tables::SnapshotPtr> NameResolver::Committed(const catalog::Relation& relation, Ingested ingested) {
@@ -210,7 +232,7 @@ Result<tables::SnapshotPtr> NameResolver::Committed(const catalog::Relation& rel
                    : ingested == Ingested::kAll          ? catalog_.CaughtUp(relation.folder)
                                                          : catalog_.Snapshot(relation.folder);
   NoteIfReadFailure(committed.status());
-  if (committed.ok() && ingested == Ingested::kAll) transaction_.NoteGeneration(relation.folder, **committed);
+  if (committed.ok()) NoteShape(relation, **committed, ingested);
   if (!committed.ok() && committed.status().code() == Code::kNotFound) {
     return ToStatus({std::string(sqlstate::kUndefinedTable),
                      "\"" + relation.name + "\" is a folder without a table: " + relation.folder + " has no _delta_log"});
@@ -291,6 +313,8 @@ Result<tables::SnapshotPtr> NameResolver::ConsistentSnapshot(const catalog::Rela
 
 Result<tables::SnapshotPtr> NameResolver::ReadConsistently(const catalog::Relation& relation, Ingested ingested) {
   const TableChange* change = transaction_.Find(relation.folder);
+  if (change != nullptr && change->base < 0 && !seen_.contains(relation.folder))
+    TUSK_TRY(CheckSchemaOfNewObject(*this, relation.schema));
   if (!in_statement_ || (change != nullptr && change->base < 0) || transaction_.state().snapshot_ms != 0)
     return InTransaction(relation, ingested);
   if (ingested == Ingested::kAll && unflushed_ends_.contains(relation.folder))
@@ -314,6 +338,11 @@ Result<tables::SnapshotPtr> NameResolver::ReadConsistently(const catalog::Relati
       }
     }
     if (moved_) return Refuse(sqlstate::kSerialization, "a table has changed while the statement began");
+  }
+  // A statement that runs again keeps its tables, but not what the transaction has noted of them.
+  if (!seen_.contains(relation.folder)) {
+    NoteShape(relation, *together_[key].snapshot, ingested);
+    TUSK_TRY(FreezeIfOvertaken());
   }
   return WithOwnChanges(relation.folder, together_[key].snapshot);
 }

@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "sqlgateway/execution/engine/engine.h"
+#include "sqlgateway/execution/warehouse/names/mention_index.h"
 #include "sqlgateway/execution/warehouse/privileges/access_control.h"
 #include "sqlgateway/execution/warehouse/transactions/transaction.h"
 #include "sqlgateway/language/dialect/statement.h"
@@ -49,7 +50,11 @@ class NameResolver {
   engine::Engine& engine() { return engine_; }
   catalog::Catalog& catalog() { return catalog_; }
   const Transaction& transaction() const { return transaction_; }
+  CatalogReads& reads() { return transaction_.reads(); }
+  MentionIndex& mentions() { return mentions_; }
   Result<std::shared_ptr<dfs::FileSystem>> FilesOfGateway() const { return files_of_(""); }
+  // Returns the files of the gateway if it is a superuser, and otherwise the user's. Searches must not miss what the user cannot see.
+  std::shared_ptr<dfs::FileSystem> FilesToSearchWith();
   const std::string& user() const { return caller_.user; }
 
   Result<std::optional<catalog::Relation>> Find(const dialect::Name& name);
@@ -131,12 +136,20 @@ class NameResolver {
   std::vector<std::string> CallerPath() const;
   std::optional<catalog::Relation> InTransaction(const std::string& schema, const std::string& name, bool* dropped);
   enum class Ingested { kFlushedOnly, kAll };  // rows of the table's row log
+  void NoteShape(const catalog::Relation& relation, const tables::Snapshot& committed, Ingested ingested);
   Result<tables::SnapshotPtr> Committed(const catalog::Relation& relation, Ingested ingested = Ingested::kFlushedOnly);
   Result<tables::SnapshotPtr> InTransaction(const catalog::Relation& relation, Ingested ingested);
   // Like Transaction::See, but it also finds the conflicts that only the log shows.
   Result<tables::SnapshotPtr> WithOwnChanges(const std::string& folder, const tables::SnapshotPtr& committed);
   // Returns the table as it was when the transaction took its snapshot. This is defined in repeatable_read.cc.
   Result<tables::SnapshotPtr> AtTransactionSnapshot(const std::string& folder, Ingested ingested);
+  // These are defined in former_tables.cc. Bind takes what the name leads to now, and returns what it means to the transaction.
+  Result<std::optional<catalog::Relation>> Bind(const dialect::Name& name, std::optional<catalog::Relation> found);
+  Result<std::optional<catalog::Relation>> FormerTable(const dialect::Name& name, const NameBinding& binding);
+  // If the transaction gets a snapshot, the statement fails, and moved() is true.
+  Status FreezeIfOvertaken();
+  Status CompareUsedTables();
+  Result<int64_t> TimeOfOvertaking(const std::string& folder, const TableUse& use);
   bool LacksUsage(const std::string& schema);
   Result<tables::SnapshotPtr> ReadConsistently(const catalog::Relation& relation, Ingested ingested = Ingested::kAll);
   // These are defined in name_binding.cc.
@@ -190,6 +203,8 @@ class NameResolver {
   std::map<std::string, tables::SnapshotPtr> seen_;  // by folder
   const FilesOfUser files_of_;
   AccessControl access_;
+  MentionIndex mentions_;
+  std::optional<bool> is_gateway_superuser_;
   QueryOfForeignTable query_of_foreign_table_;
   std::optional<dialect::Name> hidden_;
   Status read_failure_;

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "sqlgateway/execution/warehouse/names/indexed_dependencies.h"
 #include "sqlgateway/execution/warehouse/names/object_oids.h"
 #include "sqlgateway/execution/warehouse/names/search_path.h"
 #include "sqlgateway/execution/warehouse/properties/table_properties.h"
@@ -92,6 +93,7 @@ std::vector<DependentTable> TablesReferringTo(NameResolver& names, const catalog
   const auto refers = [&table](const tables::ForeignKey& key) {
     return key.referenced_schema == table.schema && key.referenced_table == table.name;
   };
+  const SearchRights rights(names);
   std::vector<DependentTable> referring = DependentTables(names);
   std::erase_if(referring, [&refers](const DependentTable& other) {
     return std::ranges::none_of(tables::ForeignKeysOf(other.snapshot->metadata), refers);

@@ -15,9 +15,9 @@ namespace {
 using RightsKind = PrivilegeChange::Kind;
 
 // A definition is read with its owner's rights only if it carries the owner's name as its author.
-Status GiveDefinition(dfs::FileSystem& files, const std::string& path, const std::string& owner) {
-  TUSK_TRY(files.SetXattr(path, {std::string(catalog::kAuthor), owner}, dfs::XattrWrite::kAny));
-  return catalog::ChangeOwner(files, path, catalog::ObjectType::kDefinition, owner);
+Status GiveDefinition(catalog::PrivilegePlan& plan, const std::string& path, const std::string& owner) {
+  plan.SetXattr(path, {std::string(catalog::kAuthor), owner});
+  return plan.ChangeOwner(path, catalog::ObjectType::kDefinition, owner);
 }
 
 // A managed Hive table's directory may have been replaced since the statement ran.
@@ -28,29 +28,30 @@ Status CheckStillOwnsDirectory(dfs::FileSystem& files, const std::string& path, 
   return FailedPrecondition(folder + " is no longer a directory of " + definition.owner);
 }
 
-Status ChangeOwnerOf(dfs::FileSystem& files, const std::string& path, const PrivilegeChange& change) {
+Status ChangeOwnerOf(catalog::PrivilegePlan& plan, const std::string& path, const PrivilegeChange& change) {
   const bool is_file = !change.folder.empty() || change.type == catalog::ObjectType::kDefinition;
-  if (!is_file) return catalog::ChangeOwner(files, path, change.type, change.user);
-  TUSK_TRY(GiveDefinition(files, path, change.user));
+  if (!is_file) return plan.ChangeOwner(path, change.type, change.user);
+  TUSK_TRY(GiveDefinition(plan, path, change.user));
   const auto type = change.type == catalog::ObjectType::kDefinition ? catalog::ObjectType::kTable : change.type;
-  return change.folder.empty() ? OkStatus() : catalog::ChangeOwner(files, change.folder, type, change.user);
+  return change.folder.empty() ? OkStatus() : plan.ChangeOwner(change.folder, type, change.user);
 }
 
-Status ChangeGrantee(dfs::FileSystem& files, const std::string& path, const PrivilegeChange& change, const std::string& grantee) {
+Status ChangeGrantee(catalog::PrivilegePlan& plan, const std::string& path, const PrivilegeChange& change,
+                     const std::string& grantee) {
   const auto after = [&](catalog::Privileges before) { return GrantedAfter(change, grantee, before); };
-  if (change.folder.empty()) return catalog::ChangeGranted(files, path, change.type, grantee, after).status();
+  if (change.folder.empty()) return plan.ChangeGranted(path, change.type, grantee, after).status();
   if (change.type == catalog::ObjectType::kDefinition) {
     // The files of a managed Hive table get the same change as its definition.
-    TUSK_ASSIGN(const bool governs, GovernsFiles(files, path));
-    if (governs) TUSK_TRY(ReapplyPrivileges(files, path, change.folder));
-    TUSK_TRY(files.SetXattr(path, {dfs::kGuardAttribute, "true"}, dfs::XattrWrite::kAny));
-    TUSK_TRY(catalog::ChangeGranted(files, path, change.type, grantee, after));
-    return catalog::ChangeGranted(files, change.folder, catalog::ObjectType::kTable, grantee, after).status();
+    TUSK_ASSIGN(const bool governs, GovernsFiles(plan.files(), path));
+    if (governs) TUSK_TRY(ReapplyPrivileges(plan.files(), path, change.folder));
+    plan.SetXattr(path, {dfs::kGuardAttribute, "true"});
+    TUSK_TRY(plan.ChangeGranted(path, change.type, grantee, after));
+    return plan.ChangeGranted(change.folder, catalog::ObjectType::kTable, grantee, after).status();
   }
-  TUSK_ASSIGN(const catalog::Privileges held, catalog::ChangeGranted(files, change.folder, change.type, grantee, after));
+  TUSK_ASSIGN(const catalog::Privileges held, plan.ChangeGranted(change.folder, change.type, grantee, after));
   // Every privilege on a sequence, or on a table in another directory, needs its definition to be readable.
   const auto readable = [held](catalog::Privileges) { return held == 0 ? catalog::Privileges{0} : catalog::privilege::kSelect; };
-  return catalog::ChangeGranted(files, path, catalog::ObjectType::kDefinition, grantee, readable).status();
+  return plan.ChangeGranted(path, catalog::ObjectType::kDefinition, grantee, readable).status();
 }
 
 }  // namespace
@@ -63,14 +64,22 @@ catalog::Privileges GrantedAfter(const PrivilegeChange& change, const std::strin
                                                                             : before & ~change.privileges);
 }
 
-Status ApplyPrivilegeChange(dfs::FileSystem& files, const std::string& path, const PrivilegeChange& change) {
+Status PlanPrivilegeChange(catalog::PrivilegePlan& plan, const std::string& path, const PrivilegeChange& change) {
   if (change.type == catalog::ObjectType::kDefinition && !change.folder.empty())
-    TUSK_TRY(CheckStillOwnsDirectory(files, path, change.folder));
-  if (change.kind == RightsKind::kOwner) return ChangeOwnerOf(files, path, change);
-  if (change.kind != RightsKind::kRestrict) return ChangeGrantee(files, path, change, change.user);
-  TUSK_ASSIGN(const catalog::AccessList inherited, catalog::ReadAccessList(files, path, change.type));
-  for (const auto& [grantee, access] : inherited.access) TUSK_TRY(ChangeGrantee(files, path, change, grantee));
+    TUSK_TRY(CheckStillOwnsDirectory(plan.files(), path, change.folder));
+  if (change.kind == RightsKind::kOwner) return ChangeOwnerOf(plan, path, change);
+  if (change.kind != RightsKind::kRestrict) return ChangeGrantee(plan, path, change, change.user);
+  // The path of a sequence is that of its definition.
+  TUSK_ASSIGN(const catalog::AccessList inherited,
+              plan.ListOf(path, change.folder.empty() ? change.type : catalog::ObjectType::kDefinition));
+  for (const auto& [grantee, access] : inherited.access) TUSK_TRY(ChangeGrantee(plan, path, change, grantee));
   return OkStatus();
+}
+
+Status ApplyPrivilegeChange(dfs::FileSystem& files, const std::string& path, const PrivilegeChange& change) {
+  catalog::PrivilegePlan plan(files);
+  TUSK_TRY(PlanPrivilegeChange(plan, path, change));
+  return plan.Apply();
 }
 
 Result<bool> GovernsFiles(dfs::FileSystem& files, const std::string& path) {
@@ -103,15 +112,11 @@ Status ReapplyPrivileges(dfs::FileSystem& files, const std::string& path, const 
   if (found.keeps_owner) return OkStatus();
   TUSK_TRY(CheckStillOwnsDirectory(files, path, folder));
   TUSK_ASSIGN(catalog::AccessList wanted, catalog::ReadAccessList(files, path, catalog::ObjectType::kDefinition));
-  const auto apply = [&](const std::string& grantee) {
-    return catalog::ChangeGranted(files, folder, found.type, grantee,
-                                  [&](catalog::Privileges) { return wanted.granted[grantee]; });
-  };
-  TUSK_TRY(apply(catalog::kPublicGrantee));
-  for (const auto& [grantee, privileges] : wanted.granted) {
-    if (grantee != catalog::kPublicGrantee) TUSK_TRY(apply(grantee));
-  }
-  return OkStatus();
+  catalog::PrivilegePlan plan(files);
+  wanted.granted.try_emplace(catalog::kPublicGrantee);
+  for (const auto& [grantee, privileges] : wanted.granted)
+    TUSK_TRY(plan.ChangeGranted(folder, found.type, grantee, [held = privileges](catalog::Privileges) { return held; }));
+  return plan.Apply();
 }
 
 Status CopyPrivileges(dfs::FileSystem& files, const std::string& old_path, const std::string& new_path) {

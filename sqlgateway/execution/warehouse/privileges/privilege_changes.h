@@ -7,6 +7,7 @@
 
 #include "dfs/client/file_system.h"
 #include "sqlgateway/execution/warehouse/transactions/transaction.h"
+#include "sqlgateway/storage/catalog/stored_privileges.h"
 
 namespace tusk::sql::warehouse {
 
@@ -14,6 +15,8 @@ namespace tusk::sql::warehouse {
 catalog::Privileges GrantedAfter(const PrivilegeChange& change, const std::string& grantee, catalog::Privileges before);
 
 // `path` is the directory of a schema or table, or the file of a definition.
+Status PlanPrivilegeChange(catalog::PrivilegePlan& plan, const std::string& path, const PrivilegeChange& change);
+// Makes the change at once, for an object that nobody else sees yet.
 Status ApplyPrivilegeChange(dfs::FileSystem& files, const std::string& path, const PrivilegeChange& change);
 
 // Whether the definition at `path` is that of a managed Hive table whose privileges have been applied to its directory.

@@ -7,87 +7,23 @@
 #include <algorithm>
 #include <utility>
 
-#include <set>
 #include "common/base/clock.h"
 #include "common/base/try.h"
+#include "dfs/protocol/path.h"
 #include "sqlgateway/execution/warehouse/files/compaction.h"
 #include "sqlgateway/execution/warehouse/names/dropped_objects.h"
-#include "sqlgateway/execution/warehouse/names/renamed_references.h"
-#include "sqlgateway/execution/warehouse/privileges/privilege_changes.h"
 #include "sqlgateway/execution/warehouse/rows/changed_rows.h"
 #include "sqlgateway/execution/warehouse/rows/row_log.h"
 #include "sqlgateway/execution/warehouse/rows/unique_keys.h"
 #include "sqlgateway/execution/warehouse/sequences.h"
+#include "sqlgateway/execution/warehouse/transactions/commit_step.h"
 #include "sqlgateway/execution/warehouse/transactions/lock_conflicts.h"
 #include "sqlgateway/execution/warehouse/transactions/table_locks.h"
-#include "sqlgateway/storage/catalog/file_names.h"
 
 namespace tusk::sql::warehouse {
 namespace {
 
 constexpr std::string_view kUnknownOutcome = "08007";
-
-struct Moves {
-  std::vector<dfs::RenameStep> steps;
-  std::vector<std::string> dropped, replaced;  // where they lie then
-};
-
-// Returns the path at which the file is stored now that has the path `place` after the moves.
-std::string PathBeforeMoves(const Moves& moves, std::string place) {
-  for (size_t i = moves.steps.size(); i-- > 0;) {
-    if (moves.steps[i].to == place) place = moves.steps[i].from;
-  }
-  return place;
-}
-
-// New tables come last: their names were free when the transaction had done all the rest.
-Result<Moves> MovesOf(Context& context) {
-  using Kind = NameChange::Kind;
-  Moves moves;
-  std::set<std::string> rebased;
-  for (NameChange& change : std::vector(context.transaction.names())) {
-    const std::string place = context.catalog.FolderOf(change.schema, change.name);
-    if (rebased.contains(place)) continue;
-    const std::string hidden =
-        change.name.empty() ? NewHiddenPath(context.catalog.warehouse()) : context.names.PathForNew(change.schema);
-    if (change.kind == Kind::kCreateSchema) {
-      TUSK_TRY(context.catalog.files().Mkdirs(hidden, false));
-      moves.steps.push_back({hidden, place});
-      continue;
-    }
-    const std::string predecessor = PathBeforeMoves(moves, place);
-    if (change.replaced_oid != 0 && predecessor == place) {
-      TUSK_ASSIGN(const auto stored, context.catalog.Find(change.schema, change.name));
-      if (stored ? stored->oid != change.replaced_oid : change.replace) {
-        TUSK_ASSIGN(const std::optional<std::string> definition, RebaseDefinition(context, change, stored));
-        rebased.insert(place);
-        if (!definition) continue;
-        change.definition = *definition;
-      }
-    }
-    if (change.kind == Kind::kRename) {
-      moves.steps.push_back({place, context.catalog.FolderOf(change.new_schema, change.new_name)});
-      continue;
-    }
-    if (change.kind == Kind::kDrop || change.kind == Kind::kDropSchema || change.replace) {
-      // The name at the end lets a user find a dropped table in the trash.
-      moves.steps.push_back({place, hidden + "-" + catalog::FileNameOf(change.name.empty() ? change.schema : change.name)});
-      (change.replace ? moves.replaced : moves.dropped).push_back(moves.steps.back().to);
-    }
-    if (change.kind == Kind::kDefine) {
-      moves.steps.push_back({context.names.PathForNew(change.schema), place});
-      // Nobody else writes it, whatever the schema says of what comes into it: see privilege_changes.h.
-      TUSK_TRY(dfs::WriteWholeFile(context.catalog.files(), moves.steps.back().from, change.definition,
-                                   {.create_parents = false, .durable = true, .mode = dfs::NewMode{0644, 0644}}));
-      TUSK_TRY(context.catalog.SignDefinition(moves.steps.back().from, context.user));
-      if (change.replace) TUSK_TRY(CopyPrivileges(context.catalog.files(), predecessor, moves.steps.back().from));
-    }
-  }
-  for (const TableChange& table : context.transaction.tables()) {
-    if (IsHiddenPath(table.folder)) moves.steps.push_back({table.folder, context.catalog.FolderOf(table.schema, table.name)});
-  }
-  return moves;
-}
 
 Result<std::vector<tables::Change>> ChangesOf(Context& context) {
   std::vector<tables::Change> changes;
@@ -152,35 +88,50 @@ Status EndTemporaryRows(Context& context) {
   return OkStatus();
 }
 
-using DeferredPrivilegeChange = std::pair<std::string, PrivilegeChange>;
-
-// What the transaction makes gets its rights before it gets its name. The others, which follow the commit, come back with their places.
-Result<std::vector<DeferredPrivilegeChange>> ApplyPrivilegesOfNewObjects(Context& context, const Moves& moves) {
-  dfs::FileSystem& files = context.catalog.files();
-  std::vector<DeferredPrivilegeChange> later;
-  for (const PrivilegeChange& change : context.transaction.rights()) {
-    const std::string place = context.catalog.FolderOf(change.schema, change.name);
-    const std::string stored = PathBeforeMoves(moves, place);
-    if (!IsHiddenPath(stored)) {
-      later.emplace_back(place, change);
-    } else {
-      if (context.transaction.Find(stored) != nullptr) TUSK_TRY(files.Mkdirs(stored));  // a table without rows yet
-      if (context.transaction.Find(change.folder) != nullptr) TUSK_TRY(files.Mkdirs(change.folder));
-      TUSK_TRY(ApplyPrivilegeChange(files, stored, change));
-    }
-  }
-  return later;
-}
-
+// Returns where the object is in the trash, or an empty text.
 // A move to the trash creates directories there, which a full quota refuses. That must not keep a user from dropping a table.
-Status DeleteDropped(Context& context, const std::string& place, const std::string& former_place, int64_t time_ms) {
+Result<std::string> DeleteDropped(Context& context, const std::string& place, const std::string& former_place, int64_t time_ms) {
   const Result<dfs::Removal> trashed = context.catalog.files().Delete(place, true, dfs::Trash::kUse);
   // Without the mark, UNDROP refuses to choose among objects of one name.
   if (trashed.ok() && !trashed->trash.empty())
     (void)MarkAsDropped(context.catalog.files(), trashed->trash, former_place, time_ms).ok();
+  if (trashed.ok()) return trashed->trash;
   if (trashed.status().code() != Code::kQuotaExceeded) return trashed.status();
   context.Notice("the dropped files bypass the trash, because its quota is full");
-  return context.catalog.files().Delete(place, true, dfs::Trash::kSkip).status();
+  TUSK_TRY(context.catalog.files().Delete(place, true, dfs::Trash::kSkip).status());
+  return std::string();
+}
+
+// As the trash does, this appends the time if the name is taken. If that fails too, UNDROP still finds the hidden name.
+void RestoreNameInTrash(dfs::FileSystem& files, const std::string& trashed, const std::string& former_place, int64_t time_ms) {
+  const std::string named = dfs::JoinDfsPath(dfs::PathParent(trashed), dfs::PathName(former_place));
+  if (files.Rename(trashed, named, dfs::Existing::kRefuse).code() == Code::kAlreadyExists)
+    (void)files.Rename(trashed, named + std::to_string(time_ms), dfs::Existing::kRefuse).ok();
+}
+
+// Under its own name in the trash, a schema would take in the tables that are dropped later from another one of that name.
+bool DropsOneRelation(const Transaction& transaction, const Moves& moves) {
+  return moves.steps.size() == 1 && moves.dropped.size() == 1 && !transaction.names().front().name.empty();
+}
+
+// What stays is in nobody's way.
+void DeleteUnnamed(Context& context, const Moves& moves, int64_t time_ms) {
+  for (const std::string& place : moves.dropped) {
+    const std::string& former_place = std::ranges::find(moves.steps, place, &dfs::RenameStep::to)->from;
+    const Result<std::string> trashed = DeleteDropped(context, place, former_place, time_ms);
+    if (trashed.status().code() == Code::kPermissionDenied) (void)context.names.access().TrashAsGateway(place).ok();
+    if (trashed.ok() && !trashed->empty() && DropsOneRelation(context.transaction, moves))
+      RestoreNameInTrash(context.catalog.files(), *trashed, former_place, time_ms);
+  }
+  for (const std::string& place : moves.replaced) (void)context.catalog.files().Delete(place, true, dfs::Trash::kSkip).ok();
+}
+
+SqlError UnfinishedPrivileges(const Status& status) {
+  const bool has_foreign_file = status.code() == Code::kPermissionDenied;
+  return {"01000", "the privileges have not been changed completely: " + status.message(), "",
+          has_foreign_file
+              ? "A superuser can return all files to their owner with ALTER TABLE ... OWNER TO. Then run the statement again."
+              : "Run the statement again."};
 }
 
 bool IsTargetTaken(const Status& status, const dfs::RenameStep& step) {
@@ -188,6 +139,7 @@ bool IsTargetTaken(const Status& status, const dfs::RenameStep& step) {
 }
 
 Status CommitError(const Status& status, const Moves& moves) {
+  if (DecodeSqlError(status.message())) return status;
   for (const dfs::RenameStep& step : moves.steps) {
     if (IsTargetTaken(status, step))
       return Refuse(sqlstate::kDuplicateTable, "relation \"" + step.to.substr(step.to.rfind('/') + 1) + "\" already exists");
@@ -209,7 +161,7 @@ Status CommitError(const Status& status, const Moves& moves) {
 
 Status Commit(Context& context, const std::vector<dfs::RenameStep>& file_moves) {
   Transaction& transaction = context.transaction;
-  if (transaction.empty() && file_moves.empty()) return OkStatus();
+  if (transaction.empty() && file_moves.empty()) return transaction.Clear(), OkStatus();
   TUSK_TRY(EndTemporaryRows(context));
   // A transaction that changes nothing has read what was true at its time.
   if (file_moves.empty() && transaction.names().empty() && transaction.rights().empty() && transaction.remote_catalog().empty() &&
@@ -220,49 +172,46 @@ Status Commit(Context& context, const std::vector<dfs::RenameStep>& file_moves) 
   TUSK_ASSIGN(auto changes, ChangesOf(context));
   RecordUsedTables(context, &changes);
   TUSK_TRY(GuardRetiredTables(context, &changes));
-  TUSK_ASSIGN(Moves moves, MovesOf(context));
-  moves.steps.insert(moves.steps.end(), file_moves.begin(), file_moves.end());
-  TUSK_ASSIGN(const std::vector<DeferredPrivilegeChange> later, ApplyPrivilegesOfNewObjects(context, moves));
+  CommitStep step(context, changes, file_moves);
+  const Moves& moves = step.moves();
+  if (const Status prepared = step.Prepare(); !prepared.ok()) {
+    step.Discard();
+    return prepared.code() == Code::kNotFound ? CommitError(prepared, moves) : prepared;
+  }
   if (context.committing) context.committing();
   // The gateway's user owns those files, so this is a step of its own. It comes first, because new tables may need new servers.
   if (!transaction.remote_catalog().empty()) TUSK_TRY(context.store_remote_catalog());
   const int64_t now_ms = Clock::System().WallMillis();
-  // Under its own name in the trash, a schema would take in the tables that are dropped later from another one of that name.
-  if (changes.empty() && moves.steps.size() == 1 && moves.dropped.size() == 1 && later.empty() &&
-      !transaction.names().front().name.empty()) {
-    // One step by itself, and the trash has it under its own name.
-    const Status deleted = DeleteDropped(context, moves.steps[0].from, moves.steps[0].from, now_ms);
-    if (deleted.ok()) transaction.Clear();
-    if (deleted.code() != Code::kPermissionDenied) return deleted;
-  }
-  const Status committed =
-      changes.empty() ? (moves.steps.empty() ? OkStatus() : files.RenameAll(moves.steps))
-                      : tables::Commit(files, changes, context.id, context.user, context.catalog.format(), moves.steps).status();
+  const bool changes_only_privileges = changes.empty() && moves.steps.empty();
+  if (changes_only_privileges && !step.changes_privileges()) return transaction.Clear(), OkStatus();
+  const bool only_drops = changes.empty() && DropsOneRelation(transaction, moves);
+  const tables::PlanStep plan = [&]() -> Result<dfs::AtomicChange> {
+    TUSK_ASSIGN(dfs::AtomicChange planned, step.Plan());
+    planned.fails_in_safe_mode = only_drops;
+    return planned;
+  };
+  const Result<tables::Committed> committed =
+      tables::CommitWith(files, changes, context.id, context.user, context.catalog.format(), plan);
   context.names.ForgetMarks();
-  const auto is_taken = [&](const dfs::RenameStep& step) { return IsTargetTaken(committed, step); };
-  if (std::ranges::any_of(file_moves, is_taken)) return CommitError(Aborted(committed.message()), moves);
-  if (!committed.ok()) return CommitError(committed, moves);
-  Status incomplete;
-  for (const auto& [place, change] : later) {
-    const Status changed = ApplyPrivilegeChange(files, place, change);
-    if (changed.ok()) continue;
-    const bool has_foreign_file = changed.code() == Code::kPermissionDenied;
-    const SqlError error{"01000", "the privileges on " + place + " have not been changed completely: " + changed.message(), "",
-                         has_foreign_file ? "A superuser can return all files to their owner with ALTER TABLE ... OWNER TO. Then "
-                                            "run the statement again."
-                                          : "Run the statement again."};
-    context.notices.push_back(error);
-    if (incomplete.ok()) incomplete = ToStatus({FromStatus(changed).code, error.message, "", error.hint});
+  // A NameNode whose disk is nearly full takes nothing but deletions, so nothing can conflict with this one.
+  if (only_drops && committed.status().code() == Code::kSafeMode) {
+    TUSK_TRY(DeleteDropped(context, moves.steps[0].from, moves.steps[0].from, now_ms).status());
+    return transaction.Clear(), OkStatus();
   }
-  // A client must not take a failed REVOKE for done, but an error would deny the rows or names that have been committed.
-  if (changes.empty() && moves.steps.empty()) TUSK_TRY(incomplete);
-  // One that stays is in nobody's way.
-  for (const std::string& place : moves.dropped) {
-    const Status deleted =
-        DeleteDropped(context, place, std::ranges::find(moves.steps, place, &dfs::RenameStep::to)->from, now_ms);
-    if (deleted.code() == Code::kPermissionDenied) (void)context.names.access().TrashAsGateway(place).ok();
+  if (!committed.ok()) {
+    const auto is_taken = [&](const dfs::RenameStep& move) { return IsTargetTaken(committed.status(), move); };
+    const Status error = CommitError(
+        std::ranges::any_of(file_moves, is_taken) ? Aborted(committed.status().message()) : committed.status(), moves);
+    if (FromStatus(error).code == sqlstate::kSerialization) step.Discard();
+    return error;
   }
-  for (const std::string& place : moves.replaced) (void)files.Delete(place, true, dfs::Trash::kSkip).ok();
+  if (const Status& unfinished = committed->outcome.unfinished; !unfinished.ok()) {
+    const SqlError warning = UnfinishedPrivileges(unfinished);
+    context.notices.push_back(warning);
+    // A client must not take a failed REVOKE for done, but an error would deny the rows or names that have been committed.
+    if (changes_only_privileges) return ToStatus({FromStatus(unfinished).code, warning.message, "", warning.hint});
+  }
+  DeleteUnnamed(context, moves, now_ms);
   for (const TableChange& table : transaction.tables()) {
     if (context.needs_compaction && MayNeedCompaction(table)) context.needs_compaction(table);
   }

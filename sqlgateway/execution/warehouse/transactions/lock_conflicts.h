@@ -11,9 +11,11 @@
 
 namespace tusk::sql::warehouse {
 
-// A transaction that changes nothing gets a warning instead of the error, unless `fails_readers`.
+// A transaction that changes nothing goes on with the rows that it has had (former_tables.h), unless `fails_readers`.
 Status CheckLocksAfterStatement(Context& context, bool fails_readers);
 Status CheckLocksBeforeCommit(Context& context, bool fails_readers);
+// Repeats the last check, and adds the conditions under which its result holds. `changes` are those of the commit.
+Status CheckLocksInStep(Context& context, const std::vector<tables::Change>& changes, dfs::AtomicChange* step);
 
 void RecordUsedTables(Context& context, std::vector<tables::Change>* changes);
 

@@ -5,6 +5,7 @@
 
 #include "common/base/try.h"
 #include "sqlgateway/execution/warehouse/names/name_resolver.h"
+#include "sqlgateway/execution/warehouse/transactions/former_tables.h"
 #include "sqlgateway/storage/tables/point_in_time.h"
 
 namespace tusk::sql::warehouse {
@@ -47,6 +48,10 @@ Result<tables::SnapshotPtr> NameResolver::AtTransactionSnapshot(const std::strin
   const std::pair doubtful(folder, found.version);
   if (found.unpublished_ms != 0 && std::ranges::count(state.doubtful_versions, doubtful) == 0)
     state.doubtful_versions.push_back(doubtful);
+  // The entries of other engines have earlier times than their commits, so the snapshot could lack rows that have been read.
+  const auto use = transaction_.uses().find(folder);
+  if (!state.frozen_by.empty() && use != transaction_.uses().end() && use->second.version > found.version)
+    return Overtaken(state.frozen_by);
   tables::SnapshotPtr snapshot = newest;
   if (found.version != newest->version) {
     TUSK_ASSIGN(snapshot, tables::AtVersion(catalog_.files(), folder, catalog_.format(), std::max<int64_t>(found.version, 0)));

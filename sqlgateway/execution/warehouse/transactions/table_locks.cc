@@ -27,7 +27,6 @@ Status LockFolder(Context& context, const std::string& folder, LockPurpose purpo
 }
 
 Status GuardRetiredTable(Context& context, const std::string& folder, const TableUse& use, std::vector<tables::Change>* changes) {
-  constexpr uint8_t kWriteAccess = 2;
   dfs::FileSystem& files = context.catalog.files();
   const auto newest = context.catalog.Snapshot(folder);
   if (newest.status().code() != Code::kNotFound) TUSK_TRY(newest.status());
@@ -40,10 +39,6 @@ Status GuardRetiredTable(Context& context, const std::string& folder, const Tabl
   TUSK_TRY(CheckCommitsSince(files, use.version, check));
   TUSK_ASSIGN(const bool is_fenced, FenceFlushedRowLog(files, folder, **newest));
   if (!is_fenced) return ConcurrentUpdate("`tusk ingest` has added rows to " + folder + " since this transaction read it.");
-  // The owner of a schema may drop a table without the right to write its log, and so cannot repeat the check in the commit's step.
-  const Status writable = files.CheckAccess(tables::LogFolder(folder), kWriteAccess);
-  if (writable.code() == Code::kPermissionDenied) return OkStatus();
-  TUSK_TRY(writable);
   auto change = std::ranges::find(*changes, folder, &tables::Change::folder);
   if (change == changes->end()) change = changes->insert(change, check);
   change->depends_on_all_rows = true;

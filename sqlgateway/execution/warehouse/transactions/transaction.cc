@@ -113,7 +113,8 @@ void Put(const std::map<std::string, TableUse>& uses, ByteWriter* out) {
     out->Number(use.is_locked ? 1 : 0);
     out->Number(use.is_retired ? 1 : 0);
     out->Number(use.generation);
-    for (const bool flag : {use.is_overtaken, use.has_warned, use.is_truncated}) out->Number(flag ? 1 : 0);
+    for (const bool flag : {use.is_overtaken, use.is_truncated}) out->Number(flag ? 1 : 0);
+    out->Signed(use.generation_version);
     out->Signed(use.version_under_lock);
   }
 }
@@ -125,7 +126,8 @@ void Take(ByteReader* in, std::map<std::string, TableUse>* uses) {
     use.is_locked = in->Number() == 1;
     use.is_retired = in->Number() == 1;
     use.generation = in->Number();
-    for (bool* flag : {&use.is_overtaken, &use.has_warned, &use.is_truncated}) *flag = in->Number() == 1;
+    for (bool* flag : {&use.is_overtaken, &use.is_truncated}) *flag = in->Number() == 1;
+    use.generation_version = in->Signed();
     use.version_under_lock = in->Signed();
   }
 }
@@ -135,6 +137,10 @@ void Put(const TransactionState& state, ByteWriter* out) {
   out->Signed(state.snapshot_ms);
   out->Number(state.doubtful_versions.size());
   for (const auto& [folder, version] : state.doubtful_versions) out->Text(folder), out->Signed(version);
+  out->Text(state.frozen_by);
+  out->Number(state.has_warned ? 1 : 0);
+  out->Number(state.shapes_version ? 1 : 0);
+  if (state.shapes_version) out->Text(*state.shapes_version);
   out->Number(state.settings.size());
   for (const SettingChange& change : state.settings) {
     out->Text(change.name);
@@ -151,6 +157,9 @@ TransactionState TakeTransactionState(ByteReader* in) {
     std::string folder(in->Text());
     state.doubtful_versions.emplace_back(std::move(folder), in->Signed());
   }
+  state.frozen_by = in->Text();
+  state.has_warned = in->Number() == 1;
+  if (in->Number() == 1) state.shapes_version = std::string(in->Text());
   for (uint64_t left = in->Number(); left > 0 && in->ok(); --left) {
     SettingChange& change = state.settings.emplace_back();
     change.name = in->Text();
@@ -171,21 +180,6 @@ std::string ShapeOf(const tables::Snapshot& snapshot) {
   Put(metadata, &out);
   Put(snapshot.protocol, &out);
   return out.Take();
-}
-
-// Comments, indexes and options are left out, because PostgreSQL changes them without waiting for readers.
-uint64_t GenerationOfTable(const tables::Snapshot& table) {
-  ByteWriter out;
-  out.Text(table.metadata.id);
-  for (const tables::Field& field : table.metadata.fields) {
-    out.Text(field.name);
-    out.Text(field.type);
-    out.Number(field.nullable ? 1 : 0);
-  }
-  for (const tables::Constraint& check : tables::Constraints(table.metadata)) out.Text(check.name);
-  const auto mark = table.transactions.find(kReplacedRowsMark);
-  out.Signed(mark == table.transactions.end() ? 0 : mark->second);
-  return std::hash<std::string>()(out.Take()) | 1;
 }
 
 bool HasLockedFiles(const tables::Snapshot& snapshot, const TableChange& change) {
@@ -232,6 +226,21 @@ bool IsHiddenPath(const std::string& folder) { return folder.find(kHidden) != fo
 Status ConcurrentUpdate(std::string detail) {
   return ToStatus({std::string(sqlstate::kSerialization), "could not serialize access due to concurrent update",
                    std::move(detail), "Run the transaction again."});
+}
+
+// Comments, indexes and options are left out, because PostgreSQL changes them without waiting for readers.
+uint64_t GenerationOfTable(const tables::Snapshot& table) {
+  ByteWriter out;
+  out.Text(table.metadata.id);
+  for (const tables::Field& field : table.metadata.fields) {
+    out.Text(field.name);
+    out.Text(field.type);
+    out.Number(field.nullable ? 1 : 0);
+  }
+  for (const tables::Constraint& check : tables::Constraints(table.metadata)) out.Text(check.name);
+  const auto mark = table.transactions.find(kReplacedRowsMark);
+  out.Signed(mark == table.transactions.end() ? 0 : mark->second);
+  return std::hash<std::string>()(out.Take()) | 1;
 }
 
 void TableChange::Rebase(tables::SnapshotPtr newer) {
@@ -282,6 +291,7 @@ std::string Transaction::Encode() const {
   }
   out.Text(remote_catalog_);
   Put(uses_, &out);
+  reads_.Write(&out);
   return out.Take();
 }
 
@@ -334,6 +344,7 @@ Result<Transaction> Transaction::Decode(std::string_view bytes) {
   }
   transaction.remote_catalog_ = in.Text();
   Take(&in, &transaction.uses_);
+  transaction.reads_ = CatalogReads::Read(&in);
   if (!in.AtEnd()) return Corruption("the changes of an open transaction cannot be read");
   return transaction;
 }
@@ -406,6 +417,7 @@ void Transaction::Clear() {
   names_.clear();
   rights_.clear();
   uses_.clear();
+  reads_ = {};
   remote_catalog_.clear();
 }
 
@@ -431,6 +443,7 @@ void Transaction::NoteGeneration(const std::string& folder, const tables::Snapsh
   const uint64_t generation = GenerationOfTable(committed);
   use.is_overtaken |= use.generation != 0 && use.generation != generation;
   use.generation = generation;
+  if (!use.is_overtaken) use.generation_version = committed.version;
 }
 
 Result<tables::SnapshotPtr> Transaction::See(const std::string& folder, tables::SnapshotPtr committed) {

@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "common/base/result.h"
+#include "sqlgateway/execution/warehouse/transactions/catalog_reads.h"
 #include "sqlgateway/storage/catalog/privileges.h"
 #include "sqlgateway/storage/tables/table_log.h"
 
@@ -29,6 +30,9 @@ Status ConcurrentUpdate(std::string detail);
 
 // A commit that truncates or rewrites a table records its version under this application, so that snapshots show it.
 inline constexpr const char* kReplacedRowsMark = "tusk.replaced_rows";
+
+// Returns a number that changes with each TRUNCATE of the table, and each change of its columns or checks. It is never 0.
+uint64_t GenerationOfTable(const tables::Snapshot& table);
 
 struct TableChange {
   std::string schema, name, folder;
@@ -54,7 +58,9 @@ struct TableChange {
   bool replaces_rows = false;
 
   // Whether the transaction has done nothing else to the table.
-  bool OnlyLocks() const { return !locked.empty() && added.empty() && removed.empty() && !metadata && !protocol; }
+  bool OnlyLocks() const {
+    return !locked.empty() && added.empty() && removed.empty() && !metadata && !protocol && !replaces_rows;
+  }
   // Whether others' new rows can be a conflict. Only the log tells them from a compaction.
   bool NeedsLogToRebase() const { return metadata || depends_on_all_rows; }
   void Rebase(tables::SnapshotPtr newer);
@@ -70,8 +76,10 @@ struct TableUse {
   bool is_retired = false;
   // It changes with each ALTER TABLE and TRUNCATE of another transaction, and is 0 until rows are read.
   uint64_t generation = 0;
-  // Whether the generation has changed, and whether the user has been told.
-  bool is_overtaken = false, has_warned = false;
+  // The last version that is known to have the generation that was read first.
+  int64_t generation_version = -1;
+  // Whether the generation has changed, or the name has led to another table.
+  bool is_overtaken = false;
   bool is_truncated = false;
   // The first version that was read while the transaction had any table exclusively, or -1.
   int64_t version_under_lock = -1;
@@ -91,7 +99,7 @@ struct NameChange {
   uint32_t replaced_oid = 0;
 };
 
-// GRANT, REVOKE and OWNER TO: what happens to files. Those of relations that the transaction makes have it before anybody sees them, others right after.
+// GRANT, REVOKE and OWNER TO: what happens to files. Those of relations that the transaction makes have it before anybody sees them.
 struct PrivilegeChange {
   // kRestrict is for a new relation: PUBLIC keeps at most `privileges`, and everybody else loses what was inherited.
   enum class Kind : uint8_t { kGrant, kRevoke, kOwner, kRestrict };
@@ -120,6 +128,12 @@ struct TransactionState {
   bool may_retake_snapshot = false;
   // The versions that it has read of tables to which a commit may have been on its way at that time, by folder.
   std::vector<std::pair<std::string, int64_t>> doubtful_versions{};
+  // If this is not empty, it is the table for which READ COMMITTED has got a snapshot. See former_tables.h.
+  std::string frozen_by{};
+  // Whether the user has been told that a table was altered or truncated after the snapshot.
+  bool has_warned = false;
+  // The version of CatalogPart::kShapes at which all used tables were last compared.
+  std::optional<std::string> shapes_version{};
   // In the order of their statements.
   std::vector<SettingChange> settings{};
 };
@@ -146,6 +160,8 @@ class Transaction {
   void Forget(const std::string& folder);
   // By folder. They are recorded only in a transaction that can have several statements.
   std::map<std::string, TableUse>& uses() { return uses_; }
+  CatalogReads& reads() { return reads_; }
+  const CatalogReads& reads() const { return reads_; }
   void NoteRead(const std::string& folder, const tables::Snapshot& table);
   void NoteGeneration(const std::string& folder, const tables::Snapshot& committed);
 
@@ -168,6 +184,7 @@ class Transaction {
   std::vector<NameChange> names_;
   std::vector<PrivilegeChange> rights_;
   std::map<std::string, TableUse> uses_;
+  CatalogReads reads_;
   std::string remote_catalog_;
   TransactionState state_;
 };

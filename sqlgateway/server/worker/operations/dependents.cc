@@ -147,6 +147,12 @@ std::string DescribeDependent(Work& work, const warehouse::Dependent& dependent)
 Status RequireMayRewrite(Work& work, const Dependents& dependents, const std::string& change) {
   for (const warehouse::Dependent& dependent : dependents) {
     const catalog::Relation& holder = dependent.holder;
+    if (warehouse::HasEngineSyntax(dependent)) {
+      return Refuse(
+          sqlstate::kDependentObjects,
+          "cannot " + change + ", because " + DescribeDependent(work, dependent) + " has DuckDB's syntax and cannot follow",
+          "Drop the view, and create it again afterwards.");
+    }
     const Status as_owner = RequireOwner(work, holder);
     if (!as_owner.ok() && FromStatus(as_owner).code != sqlstate::kNoPermission) return as_owner;
     // Writing a view anew would vouch for a text that somebody else has put under its owner's name.

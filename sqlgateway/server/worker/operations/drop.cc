@@ -9,6 +9,7 @@
 #include "sqlgateway/execution/warehouse/properties/model_property.h"
 #include "sqlgateway/execution/warehouse/properties/table_properties.h"
 #include "sqlgateway/execution/warehouse/rows/row_log.h"
+#include "sqlgateway/execution/warehouse/transactions/catalog_conflicts.h"
 #include "sqlgateway/execution/warehouse/transactions/table_locks.h"
 #include "sqlgateway/language/dialect/model_syntax.h"
 #include "sqlgateway/server/worker/authorize.h"
@@ -71,6 +72,7 @@ Status DropSchemas(Work& work, const dialect::Drop& drop) {
       continue;
     }
     TUSK_TRY(RequireSchemaOwner(work, name.name));
+    TUSK_TRY(warehouse::NoteSchemaContents(work, name.name));
     if (drop.cascade) {
       Dependents outside = warehouse::DependentsOf(work.names, {warehouse::ObjectId::Kind::kSchema, {name.name, ""}});
       std::erase_if(outside, [&drop](const warehouse::Dependent& dependent) {

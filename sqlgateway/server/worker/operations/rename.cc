@@ -110,10 +110,9 @@ Status RenameSchema(Work& work, const std::string& schema, const std::string& ne
   TUSK_TRY(RequireMayRewrite(work, dependents, "rename schema " + schema));
   const std::string from = work.catalog.FolderOf(schema), to = work.catalog.FolderOf(new_name);
   TUSK_TRY(work.names.TakeReadFailure());
-  // Entries have the names of schemas.
-  TUSK_TRY(warehouse::InvalidateDependencyIndex(work.names));
   if (work.committing) work.committing();
   TUSK_TRY(work.catalog.files().Rename(from, to, dfs::Existing::kRefuse));
+  work.transaction.reads().bindings.clear();
   // The transaction has nothing else, and a ROLLBACK would not bring the old name back. So the dependents follow at once, too.
   Status followed = FollowRename(work, dependents, object, {new_name, ""});
   if (followed.ok()) followed = work.names.TakeReadFailure();

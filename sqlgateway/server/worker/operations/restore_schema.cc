@@ -23,6 +23,7 @@
 #include "sqlgateway/execution/warehouse/sequences.h"
 #include "sqlgateway/language/dialect/scanner.h"
 #include "sqlgateway/server/worker/hive/database_attributes.h"
+#include "sqlgateway/server/worker/marked_commit.h"
 #include "sqlgateway/server/worker/operations/undo.h"
 #include "sqlgateway/server/worker/operations/unnamed_schema.h"
 #include "sqlgateway/server/worker/table_parts.h"
@@ -444,7 +445,7 @@ Status RestoreSchema(Work& work, const std::string& name, const std::string& dir
   for (const dfs::Xattr& attribute : attributes) {
     if (attribute.name == "user.tusk.hive" && name != original) TUSK_TRY(ForgetDatabaseLocation(work, path, attribute));
   }
-  TUSK_TRY(CommitMoves(work, {{path, work.catalog.FolderOf(name)}}));
+  TUSK_TRY(CommitWithMarker(work, {{path, work.catalog.FolderOf(name)}}));
   // If it stays, it does no harm, because a copy has another inode.
   (void)files.RemoveXattr(work.catalog.FolderOf(name), kRestoringAttribute).ok();
   return OkStatus();

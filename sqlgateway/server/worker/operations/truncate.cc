@@ -46,6 +46,13 @@ Result<Outcome> Run(Work& work, const dialect::Truncate& truncate) {
     std::vector<std::string> removed;
     for (const tables::DataFile& file : target.snapshot->files) removed.push_back(file.path);
     warehouse::AddChange(work, target, {}, std::move(removed), "TRUNCATE", /*depends=*/!work.is_alone);
+    // An empty table needs a commit, too. Otherwise two transactions that reload it would both keep their rows.
+    if (!work.is_alone && target.snapshot->files.empty()) {
+      warehouse::TableChange& change =
+          work.transaction.Change(target.relation.schema, target.relation.name, target.relation.folder, target.snapshot);
+      change.operation = "TRUNCATE";
+      change.depends_on_all_rows = true;
+    }
     if (warehouse::TableChange* const change = work.transaction.Find(target.relation.folder)) change->replaces_rows = true;
     warehouse::NoteTruncation(work, target.relation.folder);
     if (!truncate.restart) continue;

@@ -20,7 +20,6 @@ Status AdvanceSequence(Work& work, const std::string& name, const catalog::Defin
 Status Undrop(Work& work, const std::string& noun, const dialect::Name& name);
 // Moves a copy of a table's directory to the name.
 Status RestoreFromDirectory(Work& work, const dialect::Name& name, const std::string& directory);
-Status CommitMoves(Work& work, std::vector<dfs::RenameStep> moves);
 // These fail if the tables of a view, or the types of a table's columns, have changed while it had no name.
 Status CheckViewStillFits(Work& work, const catalog::Relation& view);
 Status CheckRowsStillFit(Work& work, const warehouse::Target& table);

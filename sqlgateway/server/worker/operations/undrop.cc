@@ -78,7 +78,7 @@ class Undropper {
     TUSK_TRY(CheckReferences());
     for (const catalog::Relation& view : views_) TUSK_TRY(CheckViewStillFits(work_, view));
     for (const warehouse::Target& table : tables_) TUSK_TRY(CheckRowsStillFit(work_, table));
-    return CommitMoves(work_, moves_);
+    return CommitWithMarker(work_, moves_);
   }
 
   Status CommitSchema(const std::string& schema, const std::string& directory) {
@@ -106,7 +106,7 @@ class Undropper {
       TUSK_TRY(CommitUnnamedTable(work_, object, std::move(metadata), "UNDROP"));
       work_.Notice(object.name.name + " is no longer a partition of " + warehouse::QualifiedName(*parent));
     }
-    return CommitMoves(work_, moves_);
+    return CommitWithMarker(work_, moves_);
   }
 
  private:
@@ -313,11 +313,6 @@ Status DetachCopy(Work& work, tables::Metadata* metadata) {
 
 }  // namespace
 
-Status CommitMoves(Work& work, std::vector<dfs::RenameStep> moves) {
-  TUSK_TRY(CommitWithMarker(work, std::move(moves)));
-  return warehouse::InvalidateDependencyIndex(work.names);
-}
-
 // A view's columns are matched with those of its query by position, and a dropped view has not followed changes of its tables.
 Status CheckViewStillFits(Work& work, const catalog::Relation& view) {
   const catalog::Definition& stored = *view.definition;
@@ -390,7 +385,7 @@ Status RestoreFromDirectory(Work& work, const dialect::Name& name, const std::st
     TUSK_ASSIGN(const tables::SnapshotPtr table, work.names.Snapshot(relation));
     warehouse::ChangeMetadata(work, {relation, table}, std::move(metadata), "RESTORE");
   }
-  return CommitMoves(work, {{folder, work.catalog.FolderOf(schema, name.name)}});
+  return CommitWithMarker(work, {{folder, work.catalog.FolderOf(schema, name.name)}});
 }
 
 }  // namespace tusk::sql::worker

@@ -2,6 +2,8 @@
 
 #include <glog/logging.h>
 
+#include <algorithm>
+#include <cstdlib>
 #include <sstream>
 
 #include "common/base/try.h"
@@ -13,6 +15,8 @@
 
 namespace tusk::sim {
 namespace {
+
+constexpr char kVersionCount[] = "user.versions";
 
 namespace rowlog = sql::rowlog;
 namespace tables = sql::tables;
@@ -131,11 +135,33 @@ Result<Rows> StoredTables::ReadFiles(const std::string& folder, const std::vecto
   return rows;
 }
 
+Result<dfs::AtomicChange> StoredTables::CountVersions(const std::vector<tables::Change>& changes) {
+  const auto is_counted = [](const tables::Change& change) { return change.base && change.folder != FolderOf(kIngestedTable); };
+  const int64_t added = std::ranges::count_if(changes, is_counted);
+  if (added == 0) return dfs::AtomicChange();
+  const auto read_count = [this]() -> Result<dfs::Xattr> {
+    TUSK_ASSIGN(const std::vector<dfs::Xattr> attributes, fs_.GetXattrs(kWarehouse, {}));
+    const auto count = std::ranges::find(attributes, kVersionCount, &dfs::Xattr::name);
+    return count == attributes.end() ? dfs::Xattr{kVersionCount, ""} : *count;
+  };
+  TUSK_ASSIGN(const dfs::Xattr before, read_count());
+  TUSK_ASSIGN(const tables::SnapshotPtr left, Latest(kLeftTable));
+  TUSK_ASSIGN(const tables::SnapshotPtr right, Latest(kRightTable));
+  TUSK_ASSIGN(const dfs::Xattr after, read_count());
+  const int64_t count = std::strtoll(before.value.c_str(), nullptr, 10);
+  CHECK(before != after || count == left->version + right->version)
+      << "the warehouse has counted " << count << " versions, but its tables have " << left->version << " and " << right->version;
+  const dfs::Xattr next{kVersionCount, std::to_string(count + added)};
+  return dfs::AtomicChange{.conditions = {{.path = kWarehouse, .xattr = before}},
+                           .attributes = {{.kind = dfs::AttributeChange::Kind::kWriteXattr, .path = kWarehouse, .xattr = next}}};
+}
+
 Status StoredTables::Commit(const std::vector<tables::Change>& changes, const std::string& id) {
   for (const tables::Change& change : changes) {
     for (const std::string& name : change.removed) run_.removed_since.emplace(name, Scheduler::Get().now());
   }
-  const auto versions = tables::Commit(fs_, changes, id, "simulation", format_);
+  const auto committed = tables::CommitWith(fs_, changes, id, "simulation", format_, [&] { return CountVersions(changes); });
+  const auto versions = committed.ok() ? Result<std::vector<int64_t>>(committed->versions) : committed.status();
   LOG(INFO) << "simulation: the commit " << id << " to " << changes.front().folder << " ends with "
             << (versions.ok() ? "version " + std::to_string(versions->front()) : versions.status().ToString());
   if (versions.status().code() != Code::kAborted) return versions.status();

@@ -59,6 +59,10 @@ class StoredTables {
   const sql::tables::CheckpointFormat& format() const { return format_; }
 
  private:
+  // Each commit counts its versions of the first two tables in an attribute of the warehouse, on the condition that nobody else
+  // has done so meanwhile. The count stays right only if conditions, attributes and log entries are one step.
+  Result<dfs::AtomicChange> CountVersions(const std::vector<sql::tables::Change>& changes);
+
   dfs::FileSystem& fs_;
   TableRun& run_;
   const sql::tables::CheckpointFormat format_;

@@ -289,34 +289,21 @@ def test_a_statement_that_may_differ_from_postgresql_gets_a_warning() -> None:
             notices.clear()
             connection.execute(statement)
             expect(statement, [notice.split()[0] for notice in notices], words)
-        with connect() as other:
-            for change, count in (("UPDATE t SET id = 0", 0), ("TRUNCATE t", 1), ("ALTER TABLE t ADD n int", 1)):
-                notices.clear()
-                connection.execute("BEGIN; TABLE t")
-                other.execute(change)
-                connection.execute("COMMIT")
-                expect(change, len(notices), count)
         expect("currval", sqlstate(connection, "SELECT nextval('t_id_seq'), currval(pg_get_serial_sequence('t', 'id')) FROM t"), "0A000")
 
 
-def test_a_large_catalog_finds_dependents_by_its_index() -> None:
-    index = "/user/tusk/warehouse/.dependencies"
-
-    def entries() -> str:
-        return subprocess.run([TUSK, "dfs", "-ls", index], check=True, capture_output=True, text=True).stdout
-
+def test_every_kind_of_dependent_prevents_a_drop() -> None:
     with connect() as connection:
         connection.execute("CREATE TABLE t (id int PRIMARY KEY); CREATE VIEW early AS TABLE t")
-        connection.execute("; ".join(f"CREATE VIEW v{n} AS SELECT 1" for n in range(101)))
         for change, undo in (("SELECT 1", "SELECT 1"), ("ALTER VIEW early RENAME TO late", "DROP VIEW late"),
                              ("CREATE TABLE child (id int REFERENCES t)", "DROP TABLE child"), ("CREATE TEMP VIEW own AS TABLE t", "DROP VIEW own"),
+                             ("CREATE VIEW other_syntax AS SELECT * EXCLUDE (n) FROM t, (SELECT 1 AS n)", "DROP VIEW other_syntax"),
+                             ("CREATE TABLE later (id int); ALTER TABLE later ADD FOREIGN KEY (id) REFERENCES t", "DROP TABLE later"),
                              ("CREATE FUNCTION f() RETURNS int RETURN (TABLE t)", "DROP FUNCTION f"), ("BEGIN; CREATE VIEW open AS TABLE t", "ROLLBACK"),
                              (f"CREATE TABLE inside (id int) WITH (location = '/user/tusk/warehouse/{SCHEMA}/t/a=1')", "DROP TABLE inside"),
                              ('CREATE SCHEMA old_name; CREATE VIEW old_name."a/b" AS TABLE t', "SELECT 1"),
                              ("ALTER SCHEMA old_name RENAME TO new_name", "DROP SCHEMA new_name CASCADE")):
             connection.execute(change)
             expect(change, sqlstate(connection, "DROP TABLE t"), "2BP01")
-            expect("indexed", "/complete" in entries(), True)
             connection.execute(undo)
-        expect("entries of what is gone", ".early" in entries(), False)
         connection.execute("DROP TABLE t")

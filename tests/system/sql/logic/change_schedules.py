@@ -8,6 +8,8 @@ from interleavings import Scenario, Step
 SETUP = ("CREATE TABLE t (id int PRIMARY KEY, n int); CREATE TABLE u (id int, n int); INSERT INTO t VALUES (1, 10), (2, 20); INSERT INTO u TABLE t",
          "INSERT INTO t VALUES (3, 30); INSERT INTO u VALUES (3, 30)")
 TWO_TABLES = Scenario(SETUP, ("t", "u"))
+PRIVILEGES = "SELECT " + ", ".join(f"has_table_privilege('ann', '{table}', '{privilege}')" for table in "tu" for privilege in ("INSERT", "UPDATE"))
+TABLES_AND_CATALOG = Scenario((f"{SETUP[0]}; GRANT INSERT ON t, u TO ann", SETUP[1]), ("t", "u", "v0", "v1", "v2"), (PRIVILEGES,))
 
 
 def random_statement(rng: random.Random, repeats_keys: bool) -> str:
@@ -25,12 +27,25 @@ def random_statement(rng: random.Random, repeats_keys: bool) -> str:
         f"ALTER TABLE {table} {rng.choice([f'ADD c{key} int DEFAULT {number}', 'ADD CHECK (n > 5)', 'ALTER n TYPE bigint USING n * 2'])}"])
 
 
-def random_schedule(seed: int, repeats_keys: bool) -> list[Step]:
+def random_definition(rng: random.Random, session: int) -> list[str]:
+    """PostgreSQL can make a transaction wait between two statements, so these are apart wherever another lock is taken."""
+    table, privilege = rng.choice("tu"), rng.choice(["INSERT", "UPDATE"])
+    return rng.choice([
+        [f"CREATE TABLE new{session} AS SELECT id, n + 100 AS n FROM t",
+         f"ALTER TABLE u RENAME TO old{session}; ALTER TABLE new{session} RENAME TO u; DROP TABLE old{session}"],
+        [f"CREATE VIEW v{session} AS SELECT id FROM {table}"],
+        [f"GRANT {privilege} ON {table} TO ann"], [f"REVOKE {privilege} ON {table} FROM ann"]])
+
+
+def random_schedule(seed: int, repeats_keys: bool, changes_catalog: bool = False) -> list[Step]:
     """Without `repeats_keys`, no statement violates the primary key."""
     rng = random.Random(seed)
     transactions = []
     for session in range(rng.randint(2, 3)):
         body = [random_statement(rng, repeats_keys) for _ in range(rng.randint(1, 3))]
+        if changes_catalog and rng.random() < 0.4:
+            place = rng.randrange(len(body))
+            body[place:place + 1] = random_definition(rng, session)
         body[0] = f"BEGIN ISOLATION LEVEL {rng.choice(['READ COMMITTED', 'READ COMMITTED', 'REPEATABLE READ'])}; {body[0]}"
         transactions.append([Step(session, *each) for each in enumerate([*body, rng.choice(["COMMIT"] * 7 + ["ROLLBACK"])])])
     turns = [step.session for steps in transactions for step in steps]

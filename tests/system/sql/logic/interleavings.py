@@ -20,7 +20,7 @@ NEEDLESS_CONFLICTS = "conflicts where PostgreSQL neither waits nor fails"
 
 
 def is_warned(answer: Answer) -> bool:
-    """Without tusk.strict_reads, a transaction that has changed nothing gets only a warning in place of a conflict."""
+    """Without tusk.strict_reads, a transaction that has changed nothing goes on with its old rows, and is told so."""
     return answer.has_notice("another transaction has altered or truncated")
 
 
@@ -34,9 +34,10 @@ class Step(NamedTuple):
 class Scenario:
     setup: Sequence[str]
     tables: Sequence[str]
+    final_queries: Sequence[str] = ()
 
     def final_rows(self) -> list[Step]:
-        return [Step(0, -1, f"TABLE {table}") for table in self.tables]
+        return [Step(0, -1, query) for query in (*(f"TABLE {table}" for table in self.tables), *self.final_queries)]
 
     def replay(self, clients: Sequence[Client], steps: Sequence[Step]) -> Iterator[tuple[Step, Answer]]:
         for client in clients:
@@ -63,7 +64,7 @@ class Scenario:
             pending[step.session].append(step)
             if tusk[step.session].wire.transaction_status == pq.TransactionStatus.IDLE:
                 transaction = pending.pop(step.session)
-                if not (answer.sqlstate or answer.tag == "ROLLBACK" or any(is_warned(answers[each]) for each in transaction)):
+                if not (answer.sqlstate or answer.tag == "ROLLBACK"):
                     committed.update(transaction)
         return answers, [step for step in steps if step in committed]
 
@@ -76,7 +77,7 @@ class Scenario:
                 break
             require_same(step.sql, ours[step], theirs)
         for step, theirs in self.replay(postgres, survivors + self.final_rows()):
-            if theirs.sqlstate == WOULD_WAIT:
+            if theirs.sqlstate == WOULD_WAIT or is_warned(ours[step]):
                 if not self.has_interleaving(postgres, [], survivors, ours):
                     raise MismatchError(f"{step.sql}\n  waits in PostgreSQL, and no interleaving there gives Tusk's answers")
                 return

@@ -25,7 +25,7 @@ def gateway(default_settings: bool) -> Iterator[Server]:
     if not os.environ.get("TUSK_TEST_BIN"):
         subprocess.run([ROOT / "cluster/build", "release", "tusk", "sql_programs", "tusk_sql_batch"], check=True, stdout=subprocess.DEVNULL)
     with LocalCluster(nodes=1) as cluster:
-        yield Server("tusk", *cluster.sql_address(), default_settings)
+        yield Server("tusk", *cluster.sql_address(), default_settings, cluster)
 
 
 def open_servers(options: argparse.Namespace, stack: ExitStack) -> list[Server]:

@@ -1,0 +1,117 @@
+#include "sqlgateway/execution/warehouse/transactions/name_moves.h"
+
+#include <map>
+#include <set>
+
+#include "common/base/try.h"
+#include "dfs/protocol/path.h"
+#include "sqlgateway/execution/warehouse/names/renamed_references.h"
+#include "sqlgateway/execution/warehouse/privileges/privilege_changes.h"
+#include "sqlgateway/execution/warehouse/transactions/former_tables.h"
+#include "sqlgateway/storage/catalog/file_names.h"
+
+namespace tusk::sql::warehouse {
+namespace {
+
+// The name at the end lets a user find a dropped table in the trash.
+std::string PathOfDropped(const std::string& hidden, const std::string& name) {
+  const std::string file_name = catalog::FileNameOf(name);
+  return dfs::PathName(hidden).size() + 1 + file_name.size() > dfs::kMaxNameBytes ? hidden : hidden + "-" + file_name;
+}
+
+Result<dfs::PathCondition> AsItIs(dfs::FileSystem& files, const std::string& path) {
+  const Result<dfs::FileStatus> file = files.StatLink(path);
+  if (file.status().code() == Code::kNotFound) return dfs::PathCondition::Absent(path);
+  TUSK_TRY(file.status());
+  return dfs::PathCondition{.path = path, .inode = file->inode};
+}
+
+Status StageDefinition(Context& context, const NameChange& change, const std::string& place, const std::string& predecessor,
+                       Moves* moves) {
+  const std::string path = context.names.PathForNew(change.schema);
+  moves->steps.push_back({path, place});
+  moves->staged.push_back(path);
+  // Nobody else writes it, whatever the schema says of what comes into it: see privilege_changes.h.
+  TUSK_TRY(dfs::WriteWholeFile(context.catalog.files(), path, change.definition,
+                               {.create_parents = false, .durable = true, .mode = dfs::NewMode{0644, 0644}}));
+  TUSK_TRY(context.catalog.SignDefinition(path, context.user));
+  return change.replace ? CopyPrivileges(context.catalog.files(), predecessor, path) : OkStatus();
+}
+
+void AddSuccessions(Context& context, Moves* moves) {
+  std::map<std::string, dfs::InodeId> tables;
+  for (const auto& [name, binding] : context.transaction.reads().bindings) {
+    if (binding.is_directory) tables[context.catalog.FolderOf(name.schema, name.name)] = binding.inode;
+  }
+  for (const dfs::RenameStep& step : moves->steps) {
+    const auto predecessor = tables.find(step.to);
+    if (predecessor == tables.end()) continue;
+    const std::string successor = moves->PathBefore(step.to);
+    const bool is_table = tables.contains(successor) || context.transaction.Find(successor) != nullptr;
+    if (is_table && successor != step.to && dfs::PathAfterRenames(moves->steps, successor) == step.to)
+      moves->successions.push_back(RecordPredecessor(successor, step.to, predecessor->second));
+  }
+}
+
+}  // namespace
+
+std::string Moves::PathBefore(std::string place) const {
+  for (size_t i = steps.size(); i-- > 0;) {
+    if (steps[i].to == place) place = steps[i].from;
+  }
+  return place;
+}
+
+// New tables come last: their names were free when the transaction had done all the rest.
+Result<Moves> PlanMoves(Context& context) {
+  using Kind = NameChange::Kind;
+  Moves moves;
+  std::set<std::string> rebased;
+  for (NameChange& change : std::vector(context.transaction.names())) {
+    const std::string place = context.catalog.FolderOf(change.schema, change.name);
+    if (rebased.contains(place)) continue;
+    const std::string hidden =
+        change.name.empty() ? NewHiddenPath(context.catalog.warehouse()) : context.names.PathForNew(change.schema);
+    if (change.kind == Kind::kCreateSchema) {
+      TUSK_TRY(context.catalog.files().Mkdirs(hidden, false));
+      moves.steps.push_back({hidden, place});
+      moves.staged.push_back(hidden);
+      continue;
+    }
+    const std::string predecessor = moves.PathBefore(place);
+    if (change.replaced_oid != 0 && predecessor == place) {
+      TUSK_ASSIGN(moves.conditions.emplace_back(), AsItIs(context.catalog.files(), place));
+      TUSK_ASSIGN(const auto stored, context.catalog.Find(change.schema, change.name));
+      if (stored ? stored->oid != change.replaced_oid : change.replace) {
+        TUSK_ASSIGN(const std::optional<std::string> definition, RebaseDefinition(context, change, stored));
+        rebased.insert(place);
+        if (!definition) continue;
+        change.definition = *definition;
+      }
+    }
+    if (change.kind == Kind::kRename) {
+      moves.steps.push_back({place, context.catalog.FolderOf(change.new_schema, change.new_name)});
+      continue;
+    }
+    if (change.kind == Kind::kDrop || change.kind == Kind::kDropSchema || change.replace) {
+      moves.steps.push_back({place, PathOfDropped(hidden, change.name.empty() ? change.schema : change.name)});
+      (change.replace ? moves.replaced : moves.dropped).push_back(moves.steps.back().to);
+    }
+    if (change.kind == Kind::kDefine) TUSK_TRY(StageDefinition(context, change, place, predecessor, &moves));
+  }
+  for (const TableChange& table : context.transaction.tables()) {
+    if (IsHiddenPath(table.folder)) moves.steps.push_back({table.folder, context.catalog.FolderOf(table.schema, table.name)});
+  }
+  AddSuccessions(context, &moves);
+  return moves;
+}
+
+Result<bool> AreCurrent(dfs::FileSystem& files, const Moves& moves) {
+  for (const dfs::PathCondition& condition : moves.conditions) {
+    TUSK_ASSIGN(const dfs::PathCondition current, AsItIs(files, condition.path));
+    if (current != condition) return false;
+  }
+  return true;
+}
+
+}  // namespace tusk::sql::warehouse

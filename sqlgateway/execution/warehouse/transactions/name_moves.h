@@ -1,0 +1,33 @@
+// Turns a transaction's changes of names into the renames of its commit.
+//
+// What is new is written where no name leads, and what is dropped goes to such a place.
+// Errors: 40001 if another transaction has replaced an object, and those of the file system. Thread: that of the operation.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "sqlgateway/execution/warehouse/context.h"
+
+namespace tusk::sql::warehouse {
+
+struct Moves {
+  std::vector<dfs::RenameStep> steps;
+  // Where the dropped and the replaced objects are after the steps.
+  std::vector<std::string> dropped, replaced;
+  // The definitions and empty schemas that were written for the steps.
+  std::vector<std::string> staged;
+  // What the steps assume about the objects that they move.
+  std::vector<dfs::PathCondition> conditions;
+  // The records of former_tables.h.
+  std::vector<dfs::AttributeChange> successions;
+
+  // Returns the path at which the file is stored now that has the path `place` after the steps.
+  std::string PathBefore(std::string place) const;
+};
+
+Result<Moves> PlanMoves(Context& context);
+// Whether the conditions hold at the moment.
+Result<bool> AreCurrent(dfs::FileSystem& files, const Moves& moves);
+
+}  // namespace tusk::sql::warehouse
