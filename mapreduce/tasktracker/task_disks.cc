@@ -117,8 +117,9 @@ Task<std::map<AttemptId, uint64_t>> TaskDisks::Measure(Disk* disk, std::vector<A
       used[id] = disk->files.MeasureAttempt(id) + MeasureUnlinkedFiles(processes[id], disk->files.root());
     return OkStatus();
   };
-  // If the pool refuses, nothing is measured, and no limit seems exceeded.
-  static_cast<void>(co_await disk->checker.Run(measure));
+  const Status measured = co_await disk->checker.Run(measure);
+  LOG_IF(WARNING, !measured.ok()) << "cannot measure the files of tasks in " << disk->files.root()
+                                  << ", so their limits wait for the next round: " << measured;
   co_return used;
 }
 

@@ -147,3 +147,27 @@ def test_a_task_that_grows_without_end_is_ended_and_nothing_else(cluster, tmp_pa
     finally:
         wait_until(lambda: not (group / "cgroup.procs").read_text(), "an empty control group")
         group.rmdir()
+
+
+@pytest.mark.ci
+def test_a_damaged_epoch_is_replaced_by_the_copy_of_another_disk(cluster, tmp_path):
+    files = [tmp_path / disk / "epoch" for disk in "ab"]
+    flags = set_flags({"mapreduce.tasktracker_host": f"{cluster.subnet}.10", "dfs.node_name": "epochs",
+                       "mapreduce.tasktracker_dir": ",".join(str(file.parent) for file in files)})
+    intact = "tusk-epoch 1\n" + "1".zfill(20) + "\n"
+    for file in files:
+        file.parent.mkdir()
+        file.write_text("damaged")
+    assert "is damaged" in cluster.refused("tasktracker", *flags)
+    assert [file.read_text() for file in files] == ["damaged"] * 2
+
+    files[1].write_text(intact)
+    process = cluster.spawn(cluster.program("tusk"), "tasktracker", *flags, log=tmp_path / "log")
+    try:
+        wait_until(lambda: process.poll() is not None or "epochs" in trackers(cluster), "the TaskTracker")
+        assert process.poll() is None, (tmp_path / "log").read_text()
+        assert all(file.read_text() >= intact for file in files)
+    finally:
+        process.terminate()
+        process.wait()
+        cluster.tusk("job", "drain", "epochs", "--timeout", "0s", "--no-wait")
