@@ -88,7 +88,7 @@ Status TryDefaults(engine::Engine& engine, Schema* schema) {
 Result<RowErrors> CheckRows(engine::Engine& engine, const tables::Metadata& table, std::string_view entries) {
   TUSK_TRY(warehouse::CheckExpressions(engine, table));
   engine::PackedRows rows{.next = [&entries] { return std::exchange(entries, {}); }};
-  for (const tables::Field& field : table.fields) rows.types.push_back(field.type);
+  for (const tables::Field& field : table.fields) rows.types.push_back(warehouse::PackedType(field));
   engine.UseRows(std::move(rows));
   auto errors = ReadProblems(engine, CheckQuery(table));
   engine.UseRows({});

@@ -29,7 +29,8 @@ class FileRows {
  private:
   explicit FileRows(std::unique_ptr<engine::Engine> engine) : engine_(std::move(engine)) {}
 
-  engine::TableData table_;
+  // The table may be a query of its files.
+  engine::Found table_, files_;
   const std::unique_ptr<engine::Engine> engine_;
   std::unique_ptr<engine::Rows> rows_;
   size_t in_chunk_ = 0, next_ = 0;

@@ -88,7 +88,15 @@ void PlanSurvivors(const Relation& rows, const std::vector<std::string>& order, 
   if (order.empty() || !std::ranges::all_of(rows.columns, has_exact_equality)) return;
   const std::string keys = text::Join(NumberedColumns(order.size(), "s")), in_order = " ORDER BY " + text::Join(order);
   const std::string last = "SELECT " + keys + ", true FROM " + kStateName + in_order + " OFFSET " + std::to_string(limit - 1);
-  plan->survivors = std::string("SELECT * FROM ") + kStatesName + " EXCEPT ALL SELECT * FROM tusk_removed";
+  // A row with 1.50 is not a copy of one with 1.5.
+  std::vector<std::string> names;
+  std::string select = "SELECT *";
+  for (const analyzer::RelationColumn& column : rows.columns) {
+    names.push_back(column.name);
+    if (column.type.Is(types::oid::kNumeric) && column.type.modifier < 0) select += ", scale(" + column.name + ")";
+  }
+  plan->survivors = "SELECT " + text::Join(names) + " FROM (" + select + " FROM " + kStatesName + " EXCEPT ALL " + select +
+                    " FROM tusk_removed) AS survivors";
   plan->has_enough_survivors = "SELECT CAST(count(*) = 0 AS integer) FROM (SELECT " + keys + ", false AS is_last FROM " +
                                kStatesName + " UNION ALL (" + last + ")" + in_order + ", is_last LIMIT " + std::to_string(limit) +
                                ") AS first WHERE is_last";

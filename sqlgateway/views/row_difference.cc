@@ -7,6 +7,7 @@
 #include "common/text/delimited.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/files/data_files.h"
+#include "sqlgateway/execution/warehouse/properties/numeric_scales.h"
 #include "sqlgateway/execution/warehouse/rows/changed_rows.h"
 #include "sqlgateway/views/query_text.h"
 
@@ -15,13 +16,17 @@ namespace {
 
 constexpr const char* kViewOperation = "STREAMING UPDATE";
 
-// 0 and -0 are equal, but a row with one is not a copy of a row with the other.
-std::vector<std::string> SignsOfFloats(const tables::Metadata& table) {
-  std::vector<std::string> signs;
+// 0 equals -0, and 1.5 equals 1.50, but a row with one is not a copy of a row with the other. These keys tell them apart.
+std::vector<LookupKey> FormsOfValues(const tables::Metadata& table) {
+  std::vector<LookupKey> forms;
   for (const tables::Field& field : table.fields) {
-    if (field.type == "float" || field.type == "double") signs.push_back(FormatSql("signbit({})", SqlName(field.name)));
+    const Sql column = SqlName(field.name);
+    std::string form;
+    if (field.type == "float" || field.type == "double") form = FormatSql("signbit({})", column);
+    if (warehouse::KeepsScale(field)) form = warehouse::ScaleCodeOf(field, column.sql());
+    if (!form.empty()) forms.push_back({form, form, field.type.starts_with('{')});
   }
-  return signs;
+  return forms;
 }
 
 // Returns a FROM item with the places of as many stored copies of each row as the change removes.
@@ -30,10 +35,10 @@ Result<std::string> PlacesOfRows(ViewQueries& queries, RowLookup& lookup, const 
   std::vector<LookupKey> keys;
   for (const tables::Field& field : table.snapshot->metadata.fields) {
     const Sql column = SqlName(field.name);
-    keys.push_back(
-        {column.sql(), FormatSql("CAST({} AS {})", column, RawSql(engine::EngineType(field.type))), field.type.starts_with('{')});
+    const std::string stored = FormatSql("CAST({} AS {})", column, RawSql(engine::EngineType(field.type)));
+    keys.push_back({warehouse::KeepsScale(field) ? stored : column.sql(), stored, field.type.starts_with('{')});
   }
-  for (const std::string& sign : SignsOfFloats(table.snapshot->metadata)) keys.push_back({sign, sign});
+  for (const LookupKey& form : FormsOfValues(table.snapshot->metadata)) keys.push_back(form);
   const std::string copies = kCopiesColumn;
   // Numbering the rows would take all of them through one task, so a job tells them apart by their values.
   const std::string number = queries.runner() ? "" : ", row_number() OVER () AS number";
@@ -82,7 +87,7 @@ Status ExchangeRows(warehouse::Context& context, const warehouse::Target& table,
   const std::string file(warehouse::kOldFileColumn), row(warehouse::kOldRowColumn), kind(warehouse::kKindColumn);
   std::string nulls;
   for (const tables::Field& field : table.snapshot->metadata.fields)
-    nulls += FormatSql(", CAST(NULL AS {}) AS {}", RawSql(engine::EngineType(field.type)), SqlName(field.name));
+    nulls += FormatSql(", CAST(NULL AS {}) AS {}", RawSql(warehouse::LosslessType(field)), SqlName(field.name));
   std::string changes =
       "SELECT tusk_file AS " + file + ", file_row_number AS " + row + ", 'd' AS " + kind + nulls + " FROM (" + places + ")";
   if (!select.empty()) changes += " UNION ALL SELECT NULL, NULL, 'i', * FROM (" + select + ")";
@@ -113,7 +118,7 @@ Result<NetChange> NetChangeOf(ViewQueries& queries, const tables::Metadata& tabl
                               const std::string& removed) {
   const std::string columns = warehouse::ColumnList(table), copies = kCopiesColumn;
   std::string groups = columns;
-  for (const std::string& sign : SignsOfFloats(table)) groups += ", " + sign;
+  for (const LookupKey& form : FormsOfValues(table)) groups += ", " + form.value;
   TUSK_ASSIGN(const KeptRows kept,
               queries.Store("SELECT * FROM (SELECT " + columns + ", CAST(sum(" + copies + ") AS BIGINT) AS " + copies +
                             " FROM (SELECT " + columns + ", 1 AS " + copies + " FROM " + added + " UNION ALL SELECT " + columns +

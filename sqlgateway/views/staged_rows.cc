@@ -23,6 +23,11 @@ std::optional<StagedColumn> StagedColumnOf(const std::string& name, const engine
   if (!type.delta.empty() && engine::EngineType(type.delta) == type.name) return StagedColumn{type.delta, name, name};
   if (type.name == "TUSK_NUMERIC")
     return StagedColumn{"string", "tusk_marked_text(" + name + ")", "tusk_marked_numeric(" + name + ")"};
+  if (type.name == "TUSK_NUMERIC[]") {
+    const auto each = [&name](const std::string& call) { return "list_transform(" + name + ", lambda e: " + call + "(e))"; };
+    return StagedColumn{R"({"type":"array","elementType":"string","containsNull":true})", each("tusk_marked_text"),
+                        each("tusk_marked_numeric")};
+  }
   if (std::ranges::count(kTypesStagedAsText, type.name) == 0) return std::nullopt;
   return StagedColumn{"string", "CAST(" + name + " AS VARCHAR)", "CAST(" + name + " AS " + type.name + ")"};
 }

@@ -4,6 +4,7 @@
 
 #include "common/base/try.h"
 #include "sqlgateway/execution/warehouse/properties/field_properties.h"
+#include "sqlgateway/execution/warehouse/properties/numeric_scales.h"
 #include "sqlgateway/execution/warehouse/properties/table_properties.h"
 #include "sqlgateway/views/latest_offsets.h"
 #include "sqlgateway/views/query_text.h"
@@ -36,7 +37,7 @@ Result<std::vector<tables::Field>> FieldsOfState(engine::Engine& engine, const s
     const types::Type type = IsStoredAsText(column.type) ? types::Type{types::oid::kText} : column.type;
     TUSK_ASSIGN(const dialect::ColumnDefinition definition, analyzer::ColumnDefinitionOf(column.name, type));
     TUSK_ASSIGN(tables::Field field, FieldOfState(engine, column.name, definition.type));
-    warehouse::SetFieldProperty(warehouse::field_property::kTypeName, definition.type_name, &field);
+    warehouse::DeclareTypeName(definition.type_name, &field);
     fields.push_back(std::move(field));
   }
   return fields;

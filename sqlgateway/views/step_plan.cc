@@ -79,11 +79,18 @@ Status PlanSelects(ViewQueries& queries, QueryShape& shape, const Node& top, Ste
   }
 }
 
-// Values such as '1 mon' and '30 days' form one group, whose stored key may be that of a row which has been removed.
-bool HasKeysWithSeveralForms(const KeyedPlan& plan) {
-  return std::ranges::any_of(plan.keys, [&](const std::string& key) {
-    const types::Type& type = plan.ColumnNamed(key).type;
-    return warehouse::ContainsType(type, types::oid::kInterval) || warehouse::ContainsType(type, types::oid::kJsonb);
+bool HasScaleOfItsOwn(const analyzer::RelationColumn& column) {
+  return column.type.oid == types::oid::kNumeric && column.type.modifier < 0;
+}
+
+// Values such as '1 mon' and '30 days', or 1.5 and 1.50, form one group, whose stored key may be that of a row which has been removed.
+bool HasKeysWithSeveralForms(const StepPlan& plan) {
+  const bool reads_scales = std::ranges::any_of(
+      plan.occurrences, [](const Occurrence& input) { return std::ranges::any_of(input.relation.columns, HasScaleOfItsOwn); });
+  return std::ranges::any_of(plan.keyed->keys, [&](const std::string& name) {
+    const analyzer::RelationColumn& key = plan.keyed->ColumnNamed(name);
+    return warehouse::ContainsType(key.type, types::oid::kInterval) || warehouse::ContainsType(key.type, types::oid::kJsonb) ||
+           (reads_scales && HasScaleOfItsOwn(key));
   });
 }
 
@@ -115,7 +122,6 @@ Status DescribeState(ViewQueries& queries, const std::string& rows_text, KeyedPl
               queries.Apply(plan->recomputation.empty() ? plan->merge : plan->recomputation, kStatesName, states));
   plan->columns = state.columns;
   TUSK_TRY(FieldsOfState(queries.context().engine, state.columns).status());
-  if (HasKeysWithSeveralForms(*plan)) plan->staleness = "true";
   return queries.Apply(plan->result, kStateName, state).status();
 }
 
@@ -143,6 +149,7 @@ Result<StepPlan> PlanChanges(ViewQueries& queries, QueryShape& shape, const std:
     plan.nullable = {0, 1};
   }
   if (plan.keyed) TUSK_TRY(DescribeState(queries, plan.rows, &*plan.keyed));
+  if (plan.keyed && HasKeysWithSeveralForms(plan)) plan.keyed->staleness = "true";
   TUSK_TRY(PlanChangeTerms(queries, &plan));
   plan.rescan_reason = RescanReasonOf(plan);
   return plan;

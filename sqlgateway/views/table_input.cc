@@ -10,6 +10,7 @@
 #include "sqlgateway/execution/warehouse/files/data_files.h"
 #include "sqlgateway/execution/warehouse/files/deletion_vectors.h"
 #include "sqlgateway/execution/warehouse/properties/model_property.h"
+#include "sqlgateway/execution/warehouse/properties/numeric_scales.h"
 #include "sqlgateway/execution/warehouse/properties/table_properties.h"
 #include "sqlgateway/execution/warehouse/rows/change_feed.h"
 #include "sqlgateway/storage/tables/file_addresses.h"
@@ -26,6 +27,10 @@ using DataFiles = std::vector<tables::DataFile>;
 
 // If a file loses more rows than this at once, its two versions are compared instead.
 constexpr uint64_t kMaxListedRows = 1'000'000;
+
+// Earlier releases read numerics without their scales. The rows that they have computed would not be found again, so a view whose
+// position lacks this entry is computed anew.
+constexpr const char* kScalesEntry = "scales";
 
 struct ChangedFiles {
   DataFiles added{}, removed{}, of_feed{};
@@ -104,6 +109,7 @@ class TableInput final : public ViewInput {
     InputRows rows{.after = VersionOf(context, {table_, after_}), .needs_recomputation = true};
     if (only_after || !committed.contains("id") || !committed.contains("version") || committed.at("id") != after_->metadata.id)
       return rows;
+    if (warehouse::KeepsScales(after_->metadata) && !committed.contains(kScalesEntry)) return rows;
     auto changed = FindChangedFiles(context, std::strtoll(committed.at("version").c_str(), nullptr, 10));
     // The log no longer reaches back so far.
     if (changed.status().code() == Code::kNotFound) return rows;
@@ -137,7 +143,9 @@ class TableInput final : public ViewInput {
     if (!HaveSameLayout(newest->metadata, after_->metadata)) return Aborted("the columns of " + table_.name + " have changed");
     TUSK_TRY(warehouse::CheckHasOwnRows(newest->metadata, table_.name));
     after_ = std::move(newest);
-    return InputPosition{{"id", after_->metadata.id}, {"version", std::to_string(after_->version)}};
+    InputPosition position{{"id", after_->metadata.id}, {"version", std::to_string(after_->version)}};
+    if (warehouse::KeepsScales(after_->metadata)) position[kScalesEntry] = "true";
+    return position;
   }
 
   // Returns nothing if the rows of the versions cannot be compared.

@@ -35,25 +35,20 @@ std::string ClockLiteral(int64_t time_ms) {
   return FormatSql("CAST({} AS timestamptz)", SqlString(text.data() + std::to_string(1000 + time_ms % 1000).substr(1) + "+00"));
 }
 
-// Replaces the function's name together with the text that follows it.
-std::string ReplaceCallStarts(const std::string& text, std::string_view function, std::string_view following,
-                              const std::string& replacement) {
+}  // namespace
+
+std::string ReplaceCalls(const std::string& text, std::string_view function, const std::string& replacement) {
+  constexpr std::string_view kNoArguments = "()";
   if (text.find(function) == std::string::npos) return text;
   std::string replaced;
   size_t copied = 0;
   dialect::Scanner scanner(text);
   for (dialect::Token token = scanner.Next(); token.kind != dialect::Token::Kind::kEnd; token = scanner.Next()) {
-    if (scanner.TextOf(token) != function || text.compare(token.end, following.size(), following) != 0) continue;
+    if (scanner.TextOf(token) != function || text.compare(token.end, kNoArguments.size(), kNoArguments) != 0) continue;
     replaced.append(text, copied, token.begin - copied).append(replacement);
-    copied = token.end + following.size();
+    copied = token.end + kNoArguments.size();
   }
   return replaced.append(text, copied);
-}
-
-}  // namespace
-
-std::string ReplaceCalls(const std::string& text, std::string_view function, const std::string& replacement) {
-  return ReplaceCallStarts(text, function, "()", replacement);
 }
 
 void ViewQueries::SetClock(int64_t earlier_ms, int64_t now_ms) {
@@ -86,8 +81,6 @@ Result<Relation> ViewQueries::Analyze(const std::string& text) {
   Result<Relation> relation = analyzer::AnalyzeView(*statement, {}, {}, *this);
   if (!relation.ok()) relation = analyzer::AnalyzeView(*statement, {}, {.has_loose_types = true}, *this);
   if (!relation.ok()) return WithoutPosition(relation.status());
-  // A statement rounds a product whose factor may be a stored quotient, and gives a notice. Nobody would get that of a view.
-  relation->sql = ReplaceCallStarts(relation->sql, "tusk_times", "(", "tusk_strict_times(");
   return relation;
 }
 

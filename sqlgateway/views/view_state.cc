@@ -7,6 +7,7 @@
 #include "common/base/try.h"
 #include "common/text/delimited.h"
 #include "sqlgateway/execution/warehouse/properties/field_properties.h"
+#include "sqlgateway/execution/warehouse/properties/numeric_scales.h"
 #include "sqlgateway/execution/warehouse/properties/table_properties.h"
 #include "sqlgateway/language/dialect/result_columns.h"
 #include "sqlgateway/views/query_text.h"
@@ -108,11 +109,13 @@ Result<warehouse::Target> WithResultTypes(engine::Engine& engine, const warehous
   std::vector<tables::Field>& fields = retyped->metadata.fields;
   if (!query.columns || query.columns->columns.size() != fields.size()) return view;
   for (size_t i = 0; i < fields.size(); ++i) {
+    // A column of an earlier release begins to keep scales when its rows are replaced.
+    warehouse::DeclareTypeName(warehouse::FieldProperty(fields[i], property::kTypeName), &fields[i]);
     const types::Type &type = query.columns->columns[i].type, stored = warehouse::ColumnType(fields[i]);
     if (type.user || warehouse::UserTypeOf(fields[i]) || stored.Is(types::oid::kText)) continue;
     TUSK_ASSIGN(const dialect::ColumnDefinition definition, analyzer::ColumnDefinitionOf(fields[i].name, type));
     TUSK_ASSIGN(tables::Field wanted, FieldOfState(engine, fields[i].name, definition.type));
-    warehouse::SetFieldProperty(property::kTypeName, definition.type_name, &wanted);
+    warehouse::DeclareTypeName(definition.type_name, &wanted);
     if (types::TypeText(warehouse::ColumnType(wanted)) == types::TypeText(stored)) continue;
     fields[i].type = wanted.type;
     for (const auto name : {property::kType, property::kTypeName, property::kKeepsScale})

@@ -7,6 +7,7 @@
 #include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/files/data_files.h"
 #include "sqlgateway/execution/warehouse/files/deletion_vectors.h"
+#include "sqlgateway/execution/warehouse/properties/numeric_scales.h"
 #include "sqlgateway/storage/tables/row_count.h"
 
 namespace tusk::databases::capture {
@@ -23,6 +24,11 @@ bool MayBeScattered(const sql::tables::Metadata& metadata, const sql::warehouse:
 }
 
 }  // namespace
+
+std::string ComparedKey(const sql::tables::Field& field, const std::string& value) {
+  if (!sql::warehouse::KeepsScale(field)) return value;
+  return FormatSql("CAST({} AS {})", RawSql(value), RawSql(sql::engine::EngineType(field.type)));
+}
 
 KeyIndexes::Table& KeyIndexes::Of(const sql::warehouse::Target& table) {
   const sql::tables::Snapshot& snapshot = *table.snapshot;
@@ -61,6 +67,10 @@ Result<std::string> KeyIndexes::Candidates(sql::warehouse::TemporaryTables& quer
     (known.chosen.contains(file.path) ? indexed : others).push_back(file);
   const std::string scanned = sql::warehouse::StoredRows(queries.context(), table, std::move(others));
   if (indexed.empty()) return scanned;
+  for (const sql::tables::Field& field : table.snapshot->metadata.fields) {
+    const auto key = std::ranges::find(keys, SqlName(field.name).sql(), &sql::warehouse::LookupKey::value);
+    if (key != keys.end()) *key = {ComparedKey(field, key->value), ComparedKey(field, key->probe)};
+  }
   TUSK_ASSIGN(const sql::warehouse::Probes wanted, sql::warehouse::ProbesOf(queries, std::move(keys), probes));
   const Result<std::string> fetched = known.lookup.Candidates(queries, table, indexed, wanted);
   if (fetched.ok()) return FormatSql("(SELECT * FROM {} UNION ALL BY NAME SELECT * FROM {})", RawSql(scanned), RawSql(*fetched));

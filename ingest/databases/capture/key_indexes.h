@@ -14,6 +14,9 @@
 
 namespace tusk::databases::capture {
 
+// Returns a value of a key's column in the form that is hashed and compared with the bounds of files. A numeric has no scale there.
+std::string ComparedKey(const sql::tables::Field& field, const std::string& value);
+
 class KeyIndexes {
  public:
   // Returns a FROM item as warehouse::StoredRows does, with at least the rows whose keys are in `probes`, another FROM item.

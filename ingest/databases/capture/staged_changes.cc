@@ -11,6 +11,7 @@
 #include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/files/data_files.h"
 #include "sqlgateway/execution/warehouse/files/deletion_vectors.h"
+#include "sqlgateway/execution/warehouse/properties/numeric_scales.h"
 
 namespace tusk::databases::capture {
 namespace {
@@ -51,6 +52,7 @@ std::string TimestampText(int64_t time_us) {
 }
 
 std::string IdentityOf(const tables::Field& field, const std::string& value) {
+  if (warehouse::KeepsScale(field)) return "CAST(CAST(" + value + " AS " + warehouse::LosslessType(field) + ") AS VARCHAR)";
   const bool has_floats = field.type.find("double") != field.type.npos || field.type.find("float") != field.type.npos;
   return has_floats ? "CAST(" + value + " AS VARCHAR)" : "(" + value + ")";
 }
@@ -126,6 +128,9 @@ std::string StagedChanges::QueryOfOldRows(const std::string& candidates, const s
     if (table.key.empty()) {
       left = IdentityOf(table_->metadata.fields[i], left);
       right = IdentityOf(table_->metadata.fields[i], right);
+    } else {
+      left = ComparedKey(table_->metadata.fields[key[i]], left);
+      right = ComparedKey(table_->metadata.fields[key[i]], right);
     }
     // With =, the engine skips the row groups that lie outside the range of the keys.
     same_key += (i == 0 ? "" : " AND ") + left + (table.key.empty() ? " IS NOT DISTINCT FROM " : " = ") + right;

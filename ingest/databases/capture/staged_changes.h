@@ -25,7 +25,7 @@ namespace tusk::databases::capture {
 
 // Returns the text of a timestamp with time zone.
 std::string TimestampText(int64_t time_us);
-// Returns an expression that is equal only for identical values of the column. SQL takes the floats 0 and -0 for equal.
+// Returns an expression that is equal only for identical values of the column. SQL takes 0 and -0, or 1.5 and 1.50, for equal.
 std::string IdentityOf(const tables::Field& field, const std::string& value);
 
 class StagedChanges {

@@ -14,6 +14,7 @@
 #include "sqlgateway/execution/warehouse/privileges/privilege_changes.h"
 #include "sqlgateway/execution/warehouse/properties/delta_properties.h"
 #include "sqlgateway/execution/warehouse/properties/field_properties.h"
+#include "sqlgateway/execution/warehouse/properties/numeric_scales.h"
 #include "sqlgateway/execution/warehouse/properties/table_properties.h"
 #include "sqlgateway/execution/warehouse/rows/changed_rows.h"
 #include "sqlgateway/execution/warehouse/rows/copy_rows.h"
@@ -33,7 +34,7 @@ Result<tables::Field> FieldOfType(warehouse::Context& context, const std::string
   tables::Field field{"", facts.delta};
   if (engine::EngineType(facts.delta) != facts.name)
     warehouse::SetFieldProperty(warehouse::field_property::kType, facts.name, &field);
-  warehouse::SetFieldProperty(warehouse::field_property::kTypeName, column.type_name, &field);
+  warehouse::DeclareTypeName(column.type_name, &field);
   return field;
 }
 

@@ -115,7 +115,10 @@ class ArrowRows final : public RowSource {
       case ArrowField::Type::kReal:
         value.real = field.bytes == 4 ? std::bit_cast<float>(static_cast<int32_t>(part(4))) : std::bit_cast<double>(part(8));
         break;
-      case ArrowField::Type::kDecimal: value.text = text_ = DecimalText(bytes, field.scale); break;
+      case ArrowField::Type::kDecimal:
+        value.text = text_ = DecimalText(bytes, field.scale);
+        value.scale = field.scale;
+        break;
       case ArrowField::Type::kDate: {
         const int64_t day = field.bytes == 4 ? part(4) : text::DayOf(AsMicros(part(8), 3));
         value.text = text_ = day < kFirstDay || day > kLastDay ? "day " + std::to_string(day) : text::FormatDate(day);

@@ -91,10 +91,10 @@ Result<Column> ColumnOf(const tables::Field& field, const std::string& path) {
         (column.scale > kNumericScale || column.precision - column.scale > kNumericWholeDigits) && !column.is_bare_numeric;
   } else {
     TUSK_TRY(ReadNested(field.type, &column));
-    if (column.kind == ColumnKind::kList && warehouse::TypeName(field) == "numeric[]") {
-      column.children.front().big_numeric = false;
-      column.children.front().is_bare_numeric = true;
-    }
+    Column* element = &column;
+    while (element->kind == ColumnKind::kList) element = &element->children.front();
+    if (warehouse::TypeName(field).starts_with("numeric[")) element->is_bare_numeric = true;
+    if (warehouse::TypeName(field) == "numeric[]") element->big_numeric = false;
   }
   return column;
 }

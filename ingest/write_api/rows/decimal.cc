@@ -54,6 +54,8 @@ std::optional<Decimal> ParseDecimal(std::string_view text, int precision, int sc
   }
   if (up && ++number.unscaled >= limit) return std::nullopt;
   if (negative) number.unscaled = -number.unscaled;
+  if ((decimals.empty() ? whole : decimals).back() == '0')
+    number.padded_scale = std::max<int64_t>(std::ssize(decimals) - exponent, 0);
   return number;
 }
 

@@ -23,6 +23,7 @@ using Type = Scalar::Type;
 using Misfit = std::optional<std::string>;  // what the column takes instead
 
 constexpr int64_t kDaysBack = 5 * 365 + 2, kDaysAhead = 366;  // of a time that divides the table
+constexpr int64_t kLargestNumericScale = 16383;               // PostgreSQL's
 constexpr size_t kLongestFolderName = 255, kLongestShown = 60, kLongestInterval = 256;
 constexpr int64_t kMaxMonths = 120'000, kMaxDays = 3'660'000, kMaxMicros = kMaxDays * text::kDayMicros;  // of an interval
 
@@ -88,7 +89,10 @@ Misfit FitDecimal(const Column& column, const Scalar& value, rowlog::Packer& out
   const bool is_exact = value.type != Type::kFloat && value.type != Type::kDouble;
   if (number->rounded && is_exact && column.is_bare_numeric)
     return "numbers of up to " + std::to_string(column.scale) + " decimals (declare it as numeric(p,s) to round them)";
-  return out.Decimal(number->unscaled), Misfit();
+  const int64_t scale = column.is_bare_numeric && is_exact ? std::max(number->padded_scale, value.scale) : 0;
+  if (scale > kLargestNumericScale) return "numbers of up to " + std::to_string(column.scale) + " decimals";
+  if (scale == 0) return out.Decimal(number->unscaled), Misfit();
+  return out.ScaledDecimal(number->unscaled, static_cast<uint64_t>(scale)), Misfit();
 }
 
 Misfit FitText(const Column& column, const Scalar& value, rowlog::Packer& out) {

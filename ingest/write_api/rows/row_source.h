@@ -31,6 +31,8 @@ struct Scalar {
   int64_t integer = 0;
   double real = 0;
   std::string_view text{};
+  // For a decimal of Arrow, this is the scale of its type. Its text has no zeros at the end of its decimals.
+  int64_t scale = 0;
 };
 
 class RowSink {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/text/delimited.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/language/analyzer/coercion.h"
 #include "sqlgateway/language/dialect/writer.h"
@@ -12,21 +13,16 @@ namespace {
 
 // DECIMAL(38,17) is the stored form of a numeric without a modifier, whose values have any scale.
 constexpr int kScaleOfStoredForm = 17;
+// So many digits before the point leave room for 20 decimals. For more decimals, the engine itself chooses the unbounded form.
+constexpr int kAlwaysComparableDigits = 18;
 
 bool IsNumeric(const Value& value) { return value.type.oid == types::oid::kNumeric; }
 
-// The engine itself chooses the unbounded form for more decimals than the stored form has.
-int MostDecimalsOf(const Value& value) {
-  if (value.type.modifier >= 0) return types::NumericScale(value.type.modifier);
-  if (value.scale >= 0) return value.scale;
-  // Keys of 38 digits are compared with long integers and parameters, which must go on skipping files.
-  const bool may_be_key =
-      value.form == Value::Form::kParameter || (value.is_constant && value.sql.find_first_of(".-") == std::string::npos);
-  if (may_be_key) return 0;
-  const size_t point = value.is_constant ? value.sql.find('.') : std::string::npos;
-  if (point == std::string::npos) return kScaleOfStoredForm;
-  const size_t end = std::min(value.sql.find_first_not_of("0123456789", point + 1), value.sql.size());
-  return std::max(static_cast<int>(end - point - 1), kScaleOfStoredForm);
+// Returns an expression whose type has as many decimals as the value can have.
+std::string DecimalsOf(const Value& value) {
+  if (value.is_constant || value.form == Value::Form::kParameter) return value.sql;
+  const int declared = value.type.modifier >= 0 ? std::clamp(types::NumericScale(value.type.modifier), 0, 38) : value.scale;
+  return FormatSql("CAST(NULL AS DECIMAL(38,{}))", declared < 0 ? kScaleOfStoredForm : std::min(declared, 38));
 }
 
 }  // namespace
@@ -82,14 +78,22 @@ void UnifyNumerics(std::span<Value* const> values) {
 
 Value StoredNumeric(Value value) {
   if (!IsNumeric(value)) return value;
-  if (value.type.is_array()) return {FormatSql("tusk_store_numeric({})", RawSql(value.sql)), value.type};
+  if (value.type.is_array()) return {MapElements(UnboundedNumeric(value), StoredNumeric).sql, value.type};
   return {FormatSql("tusk_numeric_kept({})", RawSql(UnboundedNumeric(value).sql)), value.type};
 }
 
-void WidenIfIncomparable(Value* declared, const Value& other) {
-  if (!declared->type.Is(types::oid::kNumeric) || declared->type.modifier < 0 || !other.type.Is(types::oid::kNumeric)) return;
-  const int whole_digits = types::NumericPrecision(declared->type.modifier) - types::NumericScale(declared->type.modifier);
-  if (whole_digits + MostDecimalsOf(other) > 38) *declared = UnboundedNumeric(std::move(*declared));
+void WidenIfIncomparable(Value* value, std::span<const Value> others) {
+  if (!value->type.Is(types::oid::kNumeric)) return;
+  std::vector<std::string> decimals;
+  for (const Value& other : others) {
+    const bool has_no_more = ScaleOf(other) >= 0 && ScaleOf(other) <= std::max(ScaleOf(*value), 0);
+    if (other.type.Is(types::oid::kNumeric) && !has_no_more) decimals.push_back(DecimalsOf(other));
+  }
+  const int modifier = value->type.modifier;
+  const int whole_digits = modifier >= 0 ? types::NumericPrecision(modifier) - types::NumericScale(modifier) : 38;
+  const bool is_short = whole_digits <= kAlwaysComparableDigits || (value->is_constant && value->scale >= 0);
+  if (decimals.empty() || is_short) return;
+  value->sql = FormatSql("tusk_comparable({}, [{}])", RawSql(value->sql), RawSql(text::Join(decimals)));
 }
 
 Value NativeNumeric(Value value) {

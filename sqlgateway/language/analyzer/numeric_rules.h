@@ -22,8 +22,8 @@ void UnifyNumerics(std::span<Value* const> values);
 Value UnboundedNumeric(Value value);
 // Returns a value as a column of numeric without a modifier stores it.
 Value StoredNumeric(Value value);
-// Gives a value of numeric(p,s) the unbounded form if no DECIMAL can hold both it and the value with which it is compared.
-void WidenIfIncomparable(Value* declared, const Value& other);
+// Gives a numeric the unbounded form if no DECIMAL can hold both it and the values with which it is compared.
+void WidenIfIncomparable(Value* value, std::span<const Value> others);
 // Returns a numeric as a DECIMAL, which the engine's own functions can read. The result's type tells the engine type.
 Value NativeNumeric(Value value);
 

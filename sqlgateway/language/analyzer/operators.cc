@@ -160,8 +160,9 @@ Result<std::optional<NativeOperands>> AsNativeComparison(Scope& scope, std::stri
     TUSK_TRY(CoerceArguments(scope, overloads[0], &operands));
     if (left.type.Is(types::oid::kNumeric) && operands[0].sql == left.sql) operands[0].type.modifier = left.type.modifier;
     if (right.type.Is(types::oid::kNumeric) && operands[1].sql == right.sql) operands[1].type.modifier = right.type.modifier;
-    WidenIfIncomparable(&operands[0], operands[1]);
-    WidenIfIncomparable(&operands[1], operands[0]);
+    const Value first = operands[0];
+    WidenIfIncomparable(&operands[0], {&operands[1], 1});
+    WidenIfIncomparable(&operands[1], {&first, 1});
     if (operands[0].type.is_array() && operands[1].type.is_array() && operands[0].type.dimensions != operands[1].type.dimensions)
       TUSK_TRY(Unify(scope, &operands, "the compared").status());
   } else if (is_within_type && left.type.oid != types::oid::kEngine) {

@@ -28,9 +28,10 @@ Result<Value> InItems(Scope& scope, std::string_view name, const Value& left, st
   std::string list;
   for (Value& item : items) {
     TUSK_ASSIGN(item, Coerce(scope, std::move(item), type, CastContext::kExplicit));
-    WidenIfIncomparable(&native->left, item);
+    WidenIfIncomparable(&item, {&left, 1});
     list.append(list.empty() ? "" : ", ").append(ComparedText(item));
   }
+  WidenIfIncomparable(&native->left, items);
   return BooleanValue(native->left.sql + (name == "=" ? " IN (" : " NOT IN (") + list + ")");
 }
 

@@ -26,12 +26,8 @@ Result<std::string> StagedChanges::Stage(const warehouse::Target& target, const 
   for (const tables::Field& field : target.snapshot->metadata.fields) {
     const Sql column = SqlName(field.name);
     staged->metadata.fields.push_back({field.name, field.type});
-    if (warehouse::KeepsScale(field)) {
-      warehouse::SetFieldProperty(warehouse::field_property::kKeepsScale, "true", &staged->metadata.fields.back());
-      stored += FormatSql(", {}", column);
-    } else {
-      stored += FormatSql(", CAST({} AS {}) AS {}", column, RawSql(engine::EngineType(field.type)), column);
-    }
+    if (warehouse::KeepsScale(field)) warehouse::DeclareTypeName(warehouse::TypeName(field), &staged->metadata.fields.back());
+    stored += FormatSql(", CAST({} AS {}) AS {}", column, RawSql(warehouse::LosslessType(field)), column);
     shown += ", " + AsColumn(field, column.sql());
   }
   // The fields of structs keep the names that users see, too.
@@ -41,7 +37,7 @@ Result<std::string> StagedChanges::Stage(const warehouse::Target& target, const 
   TUSK_ASSIGN(warehouse::Written written, warehouse::WriteDataFiles(work_, {{"", "", 1, "", 0700, directory_}, staged}, query,
                                                                     warehouse::kLoadOptions, ClusterRunner(work_)));
   staged->files = std::move(written.files);
-  return "(SELECT " + shown + " FROM " + warehouse::MarkWithScales(work_.names, {std::move(staged), directory_}) + ")";
+  return "(SELECT " + shown + " FROM " + work_.names.Mark({std::move(staged), directory_}) + ")";
 }
 
 }  // namespace tusk::sql::worker

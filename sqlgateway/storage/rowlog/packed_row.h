@@ -14,7 +14,7 @@
 
 namespace tusk::sql::rowlog {
 
-enum class Presence : uint8_t { kNull, kValue, kDefault };  // before each value
+enum class Presence : uint8_t { kNull, kValue, kDefault, kScaledValue };  // before each value
 
 // What a row does to the rows that have its primary key.
 enum class RowChange : uint8_t { kInsert, kUpsert, kDelete };
@@ -74,6 +74,12 @@ class Packer {
   void Integer(int64_t value) { Present(), Number((static_cast<uint64_t>(value) << 1) ^ static_cast<uint64_t>(value >> 63)); }
   void Real(double value) { Fixed(value); }
   void Decimal(__int128 unscaled) { Fixed(unscaled); }
+  // This is for a numeric without a precision that was sent with `scale` decimals, which may end with zeros.
+  void ScaledDecimal(__int128 unscaled, uint64_t scale) {
+    Number(static_cast<uint8_t>(Presence::kScaledValue));
+    Number(scale);
+    Append({reinterpret_cast<const char*>(&unscaled), sizeof unscaled});
+  }
   void Text(std::string_view bytes) { Count(bytes.size()), Append(bytes); }
   void Append(std::string_view packed) {
     std::copy(packed.begin(), packed.end(), Room(packed.size()));

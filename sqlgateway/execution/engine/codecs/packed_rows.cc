@@ -11,6 +11,8 @@
 #include <duckdb/main/extension/extension_loader.hpp>
 #include "common/base/byte_codec.h"
 #include "sqlgateway/execution/engine/errors.h"
+#include "sqlgateway/execution/engine/functions/numeric_vectors.h"
+#include "sqlgateway/execution/engine/functions/scalar_functions.h"
 #include "sqlgateway/execution/engine/types.h"
 #include "sqlgateway/storage/rowlog/packed_row.h"
 
@@ -60,6 +62,14 @@ void ReadPackedInteger(ByteReader& in, Vector& vector, idx_t row) {
   }
 }
 
+// The value gets zeros at its end until it has `scale` decimals.
+void ReadPackedNumeric(ByteReader& in, Vector& vector, idx_t row, uint64_t scale) {
+  if (scale > types::kMaxNumericScale) RaiseDamaged();
+  types::Numeric value = types::TrimScale(types::Numeric(ReadFixed<__int128>(in), kStoredNumericScale));
+  if (std::cmp_greater(scale, value.scale())) value = types::Rescale(value, static_cast<int>(scale));
+  RaiseIfError(NumericWriter(vector.GetType()).Write(value, ValueOut(vector, row)));
+}
+
 void ReadFields(ByteReader& in, Vector& vector, idx_t row) {
   for (Vector& field : duckdb::StructVector::GetEntries(vector)) ReadValue(in, field, row);
 }
@@ -77,7 +87,12 @@ void ReadList(ByteReader& in, Vector& vector, idx_t row) {
 
 Presence ReadValue(ByteReader& in, Vector& vector, idx_t row) {
   const auto presence = in.left() == 0 ? Presence::kDefault : static_cast<Presence>(in.Number());
-  if (presence != Presence::kValue) return FlatVector::SetNull(vector, row, true), presence;
+  if (presence != Presence::kValue && presence != Presence::kScaledValue) return FlatVector::SetNull(vector, row, true), presence;
+  const uint64_t scale = presence == Presence::kScaledValue ? in.Number() : 0;
+  if (IsUnboundedNumeric(vector.GetType())) {
+    ReadPackedNumeric(in, vector, row, scale);
+    return presence;
+  }
   switch (vector.GetType().InternalType()) {
     case PhysicalType::VARCHAR: {
       const std::string_view text = in.Text();
@@ -91,6 +106,11 @@ Presence ReadValue(ByteReader& in, Vector& vector, idx_t row) {
     default: ReadPackedInteger(in, vector, row);
   }
   return presence;
+}
+
+duckdb::LogicalType TypeOfPackedColumn(const std::string& name) {
+  if (name.ends_with("[]")) return duckdb::LogicalType::LIST(TypeOfPackedColumn(name.substr(0, name.size() - 2)));
+  return name == UnboundedNumeric().GetAlias() ? UnboundedNumeric() : FromDelta(name);
 }
 
 struct PackedInfo final : duckdb::TableFunctionInfo {
@@ -119,10 +139,10 @@ duckdb::unique_ptr<duckdb::FunctionData> BindPacked(duckdb::ClientContext&, duck
     bind->open = [source = info.source] { return *source; };
   }
   if (!bind->open) Raise(Refuse(sqlstate::kUndefinedFunction, "function tusk_packed_rows does not exist"));
-  const std::vector<std::string> delta_types = bind->open().types;
-  for (size_t i = 0; i < delta_types.size(); ++i) {
+  const std::vector<std::string> column_types = bind->open().types;
+  for (size_t i = 0; i < column_types.size(); ++i) {
     names.emplace_back("v" + std::to_string(i));
-    types.push_back(FromDelta(delta_types[i]));
+    types.push_back(TypeOfPackedColumn(column_types[i]));
     names.emplace_back("d" + std::to_string(i));
     types.emplace_back(duckdb::LogicalType::BOOLEAN);
   }

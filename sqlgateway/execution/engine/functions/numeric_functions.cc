@@ -152,29 +152,24 @@ void MarkedTextToNumeric(duckdb::DataChunk& in, duckdb::ExpressionState&, duckdb
   });
 }
 
-// A stored quotient has lost its mark. It has at least 16 digits, of which the last may be zeros that were not kept.
-bool MayBeStoredQuotient(const Numeric& value) { return value.scale() > 0 && (value.DigitCount() >= 12 || value.scale() >= 14); }
-
-NumericResult ProductOfNumerics(NumericArguments x) {
-  Numeric product = types::Multiply(x[0], x[1]);
-  if (product.scale() <= kStoredNumericScale || std::ranges::none_of(x, MayBeStoredQuotient)) return product;
-  return std::move(product).MarkApproximate();
-}
-
-// A DECIMAL has all the decimals of its type, which the user has not chosen, so it may be rounded.
+// A DECIMAL has all the decimals of its type. If those are more than a column stores, the engine has chosen them for a quotient.
 void KeepNumerics(duckdb::DataChunk& in, duckdb::ExpressionState&, duckdb::Vector& out) {
-  if (IsUnboundedNumeric(in.data[0].GetType())) return MapNumerics(in, out, [](NumericArguments x) { return KeepNumeric(x[0]); });
-  MapNumerics(in, out, [](NumericArguments x) { return KeepNumeric(Numeric(x[0]).MarkApproximate()); });
+  const LogicalType& type = in.data[0].GetType();
+  if (type.id() == duckdb::LogicalTypeId::DECIMAL && DecimalType::GetScale(type) > kStoredNumericScale)
+    return MapNumerics(in, out, [](NumericArguments x) { return KeepNumeric(Numeric(x[0]).MarkApproximate()); });
+  MapNumerics(in, out, [](NumericArguments x) { return KeepNumeric(x[0]); });
 }
 
-// Returns the scale if the decimals end with a zero, and otherwise 0.
-NumericResult PaddedScaleOf(NumericArguments x) {
-  return Numeric(types::TrimScale(x[0]).scale() < x[0].scale() ? x[0].scale() : 0);
+// The code is the scale if the decimals end with a zero, and otherwise 0. That of an approximate value is -1 minus this number.
+NumericResult ScaleCodeOfNumeric(NumericArguments x) {
+  const int padded_scale = types::TrimScale(x[0]).scale() < x[0].scale() ? x[0].scale() : 0;
+  return Numeric(x[0].is_approximate() ? -1 - padded_scale : padded_scale);
 }
 
-NumericResult PadToScale(NumericArguments x) {
-  const auto scale = static_cast<int>(std::clamp<types::Int128>(x[1].unscaled(), 0, types::kMaxNumericScale));
-  return scale > x[0].scale() ? types::Rescale(x[0], scale) : x[0];
+NumericResult ApplyScaleCode(NumericArguments x) {
+  const auto code = static_cast<int>(x[1].unscaled());
+  const int scale = std::min(code < 0 ? -1 - code : code, types::kMaxNumericScale);
+  return Numeric(scale > x[0].scale() ? types::Rescale(x[0], scale) : x[0]).MarkApproximate(code < 0);
 }
 
 }  // namespace
@@ -194,12 +189,12 @@ void AddNumericFunctions(duckdb::DatabaseInstance& database) {
   };
   add("add", 2, [](NumericArguments x) -> NumericResult { return types::Add(x[0], x[1]); });
   add("subtract", 2, [](NumericArguments x) -> NumericResult { return types::Subtract(x[0], x[1]); });
-  add("multiply", 2, ProductOfNumerics);
-  add("strict_multiply", 2, [](NumericArguments x) -> NumericResult { return types::Multiply(x[0], x[1]); });
-  functions.Add("tusk_numeric_scaled", {StoredNumeric(), LogicalType::SMALLINT}, numeric,
-                [](duckdb::DataChunk& in, duckdb::ExpressionState&, duckdb::Vector& out) { MapNumerics(in, out, PadToScale); },
-                {.may_fail = false});
-  add_as(LogicalType::SMALLINT, "tusk_padded_scale", 1, PaddedScaleOf);
+  add("multiply", 2, [](NumericArguments x) -> NumericResult { return types::Multiply(x[0], x[1]); });
+  functions.Add(
+      "tusk_numeric_scaled", {StoredNumeric(), LogicalType::SMALLINT}, numeric,
+      [](duckdb::DataChunk& in, duckdb::ExpressionState&, duckdb::Vector& out) { MapNumerics(in, out, ApplyScaleCode); },
+      {.may_fail = false});
+  add_as(LogicalType::SMALLINT, "tusk_scale_code", 1, ScaleCodeOfNumeric);
   functions.Add("tusk_numeric_kept", {LogicalType::ANY}, numeric, KeepNumerics, {.resolve = ResolveNumericArguments});
   functions.Add("tusk_marked_text", {numeric}, LogicalType::VARCHAR, NumericToMarkedText);
   functions.Add("tusk_marked_numeric", {LogicalType::VARCHAR}, numeric, MarkedTextToNumeric);

@@ -88,6 +88,17 @@ NumericExpression RewriteSummand(NumericRewrite& call) {
   return CastOperand(call, 0, stays ? type : UnboundedNumeric());
 }
 
+// The engine compares two DECIMALs in one of at most 38 digits. So the first argument gets the unbounded form if its digits before
+// the point leave no room for the decimals of the second. That is a list of the values with which it is compared, and is not evaluated.
+NumericExpression RewriteComparable(NumericRewrite& call) {
+  const LogicalType type = TypeOfOperand(call, 0), others = TypeOfOperand(call, 1);
+  if (type.id() != LogicalTypeId::DECIMAL || others.id() != LogicalTypeId::LIST) return std::move(call.children[0]);
+  const LogicalType& other = duckdb::ListType::GetChildType(others);
+  const bool fits =
+      other.id() != LogicalTypeId::DECIMAL || WholeDigitsOf(type) + DecimalType::GetScale(other) <= kMaxDecimalWidth;
+  return CastOperand(call, 0, fits ? type : UnboundedNumeric());
+}
+
 bool AreFixedOperands(const NumericRewrite& call) {
   return std::ranges::all_of(call.children,
                              [](const NumericExpression& child) { return IsFixedNumeric(child->GetReturnType()); });
@@ -105,9 +116,8 @@ NumericExpression RewriteSumOrDifference(NumericRewrite& call) {
   return NarrowIfConstant(call.context, CallWithOperands(call, name));
 }
 
-template <bool kGuessesQuotients>
 NumericExpression RewriteProduct(NumericRewrite& call) {
-  const char* name = kGuessesQuotients ? "tusk_numeric_multiply" : "tusk_numeric_strict_multiply";
+  const char* name = "tusk_numeric_multiply";
   if (AreFixedOperands(call) && !(call.children[0]->IsFoldable() && call.children[1]->IsFoldable())) {
     const LogicalType &left = TypeOfOperand(call, 0), &right = TypeOfOperand(call, 1);
     const int whole_digits = WholeDigitsOf(left) + WholeDigitsOf(right);
@@ -184,11 +194,11 @@ void AddNumericOperators(duckdb::DatabaseInstance& database) {
   add("tusk_number", 1, RewriteNumber);
   add("tusk_store_numeric", 1, RewriteStore);
   add("tusk_native_number", 1, RewriteNativeNumber);
+  add("tusk_comparable", 2, RewriteComparable);
   add("tusk_summand", 2, RewriteSummand);
   add("tusk_plus", 2, RewriteSumOrDifference<true>);
   add("tusk_minus", 2, RewriteSumOrDifference<false>);
-  add("tusk_times", 2, RewriteProduct<true>);
-  add("tusk_strict_times", 2, RewriteProduct<false>);
+  add("tusk_times", 2, RewriteProduct);
   add("tusk_negate", 1, RewriteNegation);
   ScalarFunctions(database).Add("tusk_decimal_multiply", {LogicalType::ANY, LogicalType::ANY}, LogicalTypeId::DECIMAL,
                                 MultiplyDecimals, {.resolve = ResolveWideProduct});

@@ -151,10 +151,9 @@ Status NumericWriter::WriteDecimal(const Numeric& value, const ValueOut& out) co
 
 Result<Numeric> KeepNumeric(const Numeric& value) {
   if (!value.is_finite()) return CannotStoreNumeric(value);
-  if (value.scale() <= kStoredNumericScale && value.Exponent() <= kMaxDecimalWidth - kStoredNumericScale)
-    return Numeric(value).MarkApproximate(false);
+  if (value.scale() <= kStoredNumericScale && value.Exponent() <= kMaxDecimalWidth - kStoredNumericScale) return value;
   TUSK_ASSIGN(const Numeric fitted, FitStoredNumeric(value));
-  return Numeric(types::Compare(fitted, value) == 0 ? value : fitted).MarkApproximate(false);
+  return types::Compare(fitted, value) == 0 ? value : Numeric(fitted).MarkApproximate();
 }
 
 Numeric UnpackOrRaise(const duckdb::string_t& bytes) {

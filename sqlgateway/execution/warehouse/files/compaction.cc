@@ -25,9 +25,9 @@ Status CompactFiles(Context& context, const Target& target, const std::vector<ta
   CHECK(!files.empty());
   std::vector<std::string> gone;
   for (const tables::DataFile& file : files) gone.push_back(file.path);
-  TUSK_ASSIGN(Written compacted, WriteDataFiles(context, target,
-                                                "SELECT " + ColumnList(target.snapshot->metadata) + " FROM " +
-                                                    StoredRowsWithScales(context, target, files)));
+  TUSK_ASSIGN(Written compacted,
+              WriteDataFiles(context, target,
+                             "SELECT " + ColumnList(target.snapshot->metadata) + " FROM " + StoredRows(context, target, files)));
   // The rows stay as they are, and so do the change files that describe them.
   const TableChange* before = context.transaction.Find(target.relation.folder);
   std::vector<tables::DataFile> change_files = before == nullptr ? std::vector<tables::DataFile>() : before->change_files;

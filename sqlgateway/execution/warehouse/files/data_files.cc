@@ -80,8 +80,9 @@ FileLayout FileLayoutOf(const tables::Metadata& metadata) {
     const MappedColumn column = tables::MappedColumnOf(field);
     std::string value = WithPhysicalNames(column, FormatSql("shown.{}", SqlName(field.name)));
     if (KeepsScale(field)) {
-      scales += FormatSql(", nullif(tusk_padded_scale({}), 0) AS {}", RawSql(value), SqlName(ScaleColumnOf(field)));
-      value = FormatSql("tusk_store_numeric({})", RawSql(value));
+      const NumericFileColumns stored = FileColumnsOf(field, value);
+      scales += FormatSql(", {} AS {}", RawSql(stored.code), SqlName(stored.code_name));
+      value = stored.decimal;
     }
     AppendListed(FormatSql("{} AS {}", RawSql(value), SqlName(column.physical_name)), &layout.select_list);
     const auto partition = std::ranges::find(metadata.partition_columns, field.name);
@@ -93,22 +94,6 @@ FileLayout FileLayoutOf(const tables::Metadata& metadata) {
   }
   layout.select_list += scales;
   return layout;
-}
-
-std::string WithUsedScales(std::string stats, uint64_t rows, const boost::json::value& columns,
-                           const tables::Metadata& metadata) {
-  boost::json::array used;
-  for (const tables::Field& field : metadata.fields) {
-    if (!KeepsScale(field)) continue;
-    const std::string name = ScaleColumnOf(field);
-    const auto* const reported = columns.is_object() ? columns.get_object().if_contains(SqlName(name).sql()) : nullptr;
-    if (reported == nullptr || text::OptionalTextOf(*reported, "null_count") != std::to_string(rows)) used.emplace_back(name);
-  }
-  if (used.empty()) return stats;
-  // Parsing the statistics would round their decimals.
-  CHECK(stats.ends_with('}'));
-  stats.back() = ',';
-  return stats + boost::json::serialize(boost::json::object{{kScalesStatistic, std::move(used)}}).substr(1);
 }
 
 // Converts the engine's statistics of a file, which it reports by quoted column, to those of the log.
@@ -126,7 +111,10 @@ std::string StatsOf(uint64_t rows, const boost::json::value& columns, const tabl
     all.columns[i].low = low;
     all.columns[i].high = high;
   }
-  return WithUsedScales(tables::StatsText(all, metadata.fields), rows, columns, metadata);
+  return WithUsedScales(tables::StatsText(all, metadata.fields), metadata, [&](const std::string& name) {
+    const auto* const reported = columns.is_object() ? columns.get_object().if_contains(SqlName(name).sql()) : nullptr;
+    return reported == nullptr || text::OptionalTextOf(*reported, "null_count") != std::to_string(rows);
+  });
 }
 
 class FileWriter {
@@ -277,10 +265,6 @@ const tables::Field* ColumnHidingRowPlaces(const tables::Metadata& metadata) {
 
 std::string StoredRows(Context& context, const Target& target, std::vector<tables::DataFile> files) {
   return context.names.Mark(PartOfTable(target, std::move(files)));
-}
-
-std::string StoredRowsWithScales(Context& context, const Target& target, std::vector<tables::DataFile> files) {
-  return MarkWithScales(context.names, PartOfTable(target, std::move(files)));
 }
 
 std::string ColumnList(const tables::Metadata& metadata) {

@@ -13,11 +13,9 @@ namespace tusk::sql::warehouse {
 
 // Returns the table's column that is named tusk_file or file_row_number, or null. Such a table is read without those two.
 const tables::Field* ColumnHidingRowPlaces(const tables::Metadata& metadata);
-// Returns a FROM item with the rows of these files. Its columns have the stored types, and are followed by tusk_file and
-// file_row_number.
+// Returns a FROM item with the rows of these files. Its columns have the stored types, except that numerics have their scales
+// (numeric_scales.h). They are followed by tusk_file and file_row_number.
 std::string StoredRows(Context& context, const Target& target, std::vector<tables::DataFile> files);
-// The same for rows that are written again. See numeric_scales.h.
-std::string StoredRowsWithScales(Context& context, const Target& target, std::vector<tables::DataFile> files);
 // Returns the quoted names of the table's columns, with commas between them.
 std::string ColumnList(const tables::Metadata& metadata);
 

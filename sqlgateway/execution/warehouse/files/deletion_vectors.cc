@@ -7,6 +7,7 @@
 #include "common/base/try.h"
 #include "common/base/units.h"
 #include "common/text/sql_template.h"
+#include "sqlgateway/execution/warehouse/properties/numeric_scales.h"
 #include "sqlgateway/execution/warehouse/rows/changed_rows.h"
 #include "sqlgateway/storage/tables/deletion_vector_writer.h"
 #include "sqlgateway/storage/tables/file_stats.h"
@@ -30,7 +31,8 @@ class RowHider {
     if (tables::CountRows(hidden) != tables::CountRows(before) + rows.size() || hidden.back().end > stats.rows.value_or(0))
       return Corruption("the rows of " + file.path + " in " + target_.relation.folder + " are not those that the log describes");
     stats.has_wide_bounds = true;
-    file.stats = tables::StatsText(stats, fields);
+    file.stats = WithUsedScales(tables::StatsText(stats, fields), target_.snapshot->metadata,
+                                [&file](const std::string& name) { return MayUseScales(file, name); });
     file.deletion_vector = vectors_.Add(hidden);
     done_.push_back(std::move(file));
     return vectors_.bytes().size() < kVectorFileBytes ? OkStatus() : Flush();

@@ -6,6 +6,7 @@
 #include "common/base/try.h"
 #include "common/base/units.h"
 #include "sqlgateway/execution/warehouse/properties/field_properties.h"
+#include "sqlgateway/execution/warehouse/properties/numeric_scales.h"
 #include "sqlgateway/execution/warehouse/rows/upsert.h"
 #include "sqlgateway/storage/rowlog/packed_row.h"
 #include "sqlgateway/storage/tables/keys.h"
@@ -79,7 +80,7 @@ Status WithPortion(Context& context, const Target& target, RowBatches& portions,
   std::vector<std::string> values;
   for (const tables::Field& field : target.snapshot->metadata.fields) {
     values.push_back(PackedValue(field, values.size()));
-    rows.types.push_back(field.type);
+    rows.types.push_back(PackedType(field));
   }
   Status read;
   rows.next = [&] {
@@ -136,10 +137,12 @@ Status UpsertPackedRows(Context& context, const std::string& folder, const table
   }
 }
 
+std::string PackedType(const tables::Field& field) { return KeepsScale(field) ? LosslessType(field) : field.type; }
+
 std::string PackedValue(const tables::Field& field, size_t column) {
   const std::string value = "v" + std::to_string(column), given = FieldProperty(field, field_property::kDefault);
   if (given.empty()) return value;
-  const std::string shown = ShownType(field), type = engine::EngineType(field.type);
+  const std::string shown = ShownType(field), type = LosslessType(field);
   return "CASE WHEN d" + std::to_string(column) + " THEN CAST(CAST((" + given + ") AS " + (shown.empty() ? type : shown) +
          ") AS " + type + ") ELSE " + value + " END";
 }

@@ -14,6 +14,8 @@ using NextPackedRows = std::function<Result<std::string_view>()>;
 Result<Written> WritePackedRows(Context& context, const std::string& folder, const tables::SnapshotPtr& table,
                                 const NextPackedRows& next);
 
+// Returns the type as which engine::PackedRows is to read the column: Delta's, or the engine's for numerics that keep their scales.
+std::string PackedType(const tables::Field& field);
 // The value of a column in a query of Engine::UseRows, or its default where the row asks for that.
 std::string PackedValue(const tables::Field& field, size_t column);
 

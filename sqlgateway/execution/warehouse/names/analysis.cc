@@ -306,7 +306,9 @@ auto WithSessionTypes(Context& context, const Function& analyze) {
 
 }  // namespace
 
-std::unique_ptr<analyzer::Catalog> MakeAnalyzerCatalog(NameResolver& names) { return std::make_unique<StatementCatalog>(names); }
+std::unique_ptr<analyzer::Catalog> MakeAnalyzerCatalog(NameResolver& names) {
+  return std::make_unique<StatementCatalog>(names, Scales::kRead);
+}
 
 void WarnOfLooseTypes(Context& context, const std::string& refusal) {
   SqlError warning{"01000", "PostgreSQL would refuse this statement: " + refusal};

@@ -61,7 +61,8 @@ Result<engine::Found> NameResolver::ForEngine(const std::string& schema, const s
 }
 
 Result<engine::Found> NameResolver::Look(const std::string& schema, const std::string& name) {
-  if (const auto marked = marks_.find(name); marked != marks_.end()) return engine::Found(marked->second);
+  if (const auto marked = marks_.find(name); marked != marks_.end())
+    return ReadWithScales(marked->second, [this](engine::TableData files) { return Mark(std::move(files)); });
   const size_t end = schema.starts_with(kViewPrefix) ? schema.find('/') : schema.npos;
   if (end == schema.npos || !views_.contains(schema.substr(0, end + 1))) return Resolve(schema, name);
   engine::Found found;
@@ -154,7 +155,8 @@ Result<engine::Found> NameResolver::RowsOfPartitions(const tables::SnapshotPtr& 
     converted += comma + (shown.empty() ? column.sql() : FormatSql("CAST({} AS {}) AS {}", column, RawSql(shown), column));
   }
   TUSK_ASSIGN(std::string source, SourceOf(folder));
-  std::string query = "SELECT " + converted + " FROM " + Mark({table, folder, false, std::move(source)});
+  std::string query =
+      "SELECT " + converted + " FROM " + Mark({reads_scales_ ? table : WithoutScales(table), folder, false, std::move(source)});
   for (const AttachedPartition& partition : AttachedPartitionsOf(table->metadata))
     query += FormatSql(" UNION ALL SELECT {} FROM {}.{}", RawSql(columns), SqlName(partition.table.schema),
                        SqlName(partition.table.name + std::string(reads_scales_ ? kWithScales : "")));
@@ -173,6 +175,7 @@ Result<engine::Found> NameResolver::RowsWithUnflushed(const catalog::Relation& t
                 rowlog::EndOf(catalog_.files(), rowlog::LogFolder(table.folder, snapshot->metadata.id), *marks));
     end = found.value_or(marks->moved);
   }
+  if (!reads_scales_) snapshot = WithoutScales(snapshot);
   TUSK_ASSIGN(const std::string rows, QueryOfUnflushedRows(engine_, catalog_.shared_files(), table.folder, snapshot, end));
   return RowsAt(std::move(snapshot), table.folder, table.name, rows);
 }
@@ -197,7 +200,8 @@ Result<engine::Found> NameResolver::RowsAt(tables::SnapshotPtr snapshot, const s
       list += shown.empty() ? column.sql() : FormatSql("CAST({} AS {}) AS {}", column, RawSql(shown), column);
     }
   }
-  std::string rows = reads_scales_ ? MarkWithScales(*this, std::move(data)) : Mark(std::move(data));
+  if (!reads_scales_) data.snapshot = WithoutScales(snapshot);
+  std::string rows = Mark(std::move(data));
   if (!more_rows.empty()) rows = "(SELECT * FROM " + rows + " UNION ALL " + more_rows + ")";
   return engine::Found(engine::SubQuery{"SELECT " + list + " FROM " + rows});
 }

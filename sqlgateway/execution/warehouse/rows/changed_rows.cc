@@ -11,6 +11,7 @@
 #include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/files/data_files.h"
 #include "sqlgateway/execution/warehouse/files/deletion_vectors.h"
+#include "sqlgateway/execution/warehouse/properties/numeric_scales.h"
 #include "sqlgateway/execution/warehouse/properties/table_properties.h"
 #include "sqlgateway/storage/tables/commit_text.h"
 #include "sqlgateway/storage/tables/file_stats.h"
@@ -83,7 +84,7 @@ class ChangeWriter {
   }
 
   std::string JoinWithChanges(const std::vector<tables::DataFile>& files, const std::string& join) const {
-    return StoredRowsWithScales(context_, target_, files) + " AS old " + join + " (SELECT " + file_ + ", " + row_ + ", " + kind_ +
+    return StoredRows(context_, target_, files) + " AS old " + join + " (SELECT " + file_ + ", " + row_ + ", " + kind_ +
            " FROM " + changes_.rows + " WHERE " + file_ + " IS NOT NULL) AS new ON old.tusk_file = new." + file_ +
            " AND old.file_row_number = new." + row_;
   }
@@ -181,7 +182,12 @@ Status CompleteChangeFeed(Context& context, tables::Change* change) {
   const Target target{{"", metadata.name, 1, "", 0755, change->folder},
                       std::make_shared<tables::Snapshot>(
                           tables::Snapshot{.protocol = protocol, .metadata = metadata, .files = {}, .transactions = {}})};
-  const std::string select = "SELECT " + ColumnList(metadata) + " FROM ";
+  // An update that changes only the scale of a numeric is a change too.
+  std::string select = "SELECT " + ColumnList(metadata);
+  for (const tables::Field& field : metadata.fields) {
+    if (KeepsScale(field)) select += ", " + ScaleCodeOf(field, SqlName(field.name).sql());
+  }
+  select += " FROM ";
   const std::string old_rows = select + StoredRows(context, target, std::move(before)),
                     new_rows = select + StoredRows(context, target, std::move(after));
   auto written =

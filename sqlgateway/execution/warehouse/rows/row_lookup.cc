@@ -10,6 +10,7 @@
 #include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/files/data_files.h"
 #include "sqlgateway/execution/warehouse/files/deletion_vectors.h"
+#include "sqlgateway/execution/warehouse/properties/numeric_scales.h"
 #include "sqlgateway/storage/tables/row_count.h"
 #include "sqlgateway/storage/tables/schema_text.h"
 
@@ -38,15 +39,22 @@ std::string ProbeColumn(size_t index) { return "p" + std::to_string(index); }
 
 // A key's expression begins with a column, or with one of these calls and a column.
 std::string WithAlias(const std::string& value) {
-  for (const std::string_view call : {"CAST(", "signbit("}) {
+  for (const std::string_view call : {"CAST(", "signbit(", "tusk_scale_code(", "list_transform("}) {
     if (value.starts_with(call)) return std::string(value).insert(call.size(), "a.");
   }
   return "a." + value;
 }
 
 std::string IndexedColumns(const Target& table, const std::string& hash, uint64_t number) {
-  return hash + " AS \"tusk hash\", file_row_number, CAST(" + std::to_string(number) + " AS BIGINT) AS \"tusk index\", " +
-         ColumnList(table.snapshot->metadata);
+  std::string list =
+      hash + " AS \"tusk hash\", file_row_number, CAST(" + std::to_string(number) + " AS BIGINT) AS \"tusk index\"";
+  // The indexes of all files need the same types.
+  for (const tables::Field& field : table.snapshot->metadata.fields) {
+    const Sql name = SqlName(field.name);
+    list += KeepsScale(field) ? FormatSql(", CAST({} AS {}) AS {}", name, RawSql(LosslessType(field)), name)
+                              : FormatSql(", {}", name);
+  }
+  return list;
 }
 
 std::string HashOfValues(const Probes& probes) {
@@ -59,7 +67,13 @@ std::string HashOfValues(const Probes& probes) {
 std::string ContentsOfIndex(const std::string& user, const tables::Metadata& metadata, const std::string& hash) {
   std::string contents = user + "\n" + metadata.id + "\n" + hash;
   for (const tables::Field& field : metadata.fields)
-    contents.append("\n").append(field.name).append("\n").append(tables::PhysicalName(field)).append("\n").append(field.type);
+    contents.append("\n")
+        .append(field.name)
+        .append("\n")
+        .append(tables::PhysicalName(field))
+        .append("\n")
+        .append(field.type)
+        .append(KeepsScale(field) ? " with scales" : "");
   return contents;
 }
 

@@ -7,6 +7,7 @@
 #include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/files/packed_files.h"
 #include "sqlgateway/execution/warehouse/properties/field_properties.h"
+#include "sqlgateway/execution/warehouse/properties/numeric_scales.h"
 #include "sqlgateway/storage/rowlog/packed_row.h"
 #include "sqlgateway/storage/rowlog/visible_rows.h"
 
@@ -27,7 +28,7 @@ std::string UnflushedValue(const tables::Field& field, size_t column) {
                             "Leave the column out of the query, or raise the quota of the table's directory.";
   const std::string number = std::to_string(column);
   return FormatSql("CASE WHEN d{} THEN CAST(error({}) AS {}) ELSE v{} END", RawSql(number), SqlString(error),
-                   RawSql(engine::EngineType(field.type)), RawSql(number));
+                   RawSql(LosslessType(field)), RawSql(number));
 }
 
 }  // namespace
@@ -52,18 +53,14 @@ Result<std::string> QueryOfUnflushedRows(engine::Engine& engine, std::shared_ptr
       }
       return *next ? (*next)->entries : std::string_view();
     }};
-    for (const tables::Field& field : table->metadata.fields) packed.types.push_back(field.type);
+    for (const tables::Field& field : table->metadata.fields) packed.types.push_back(PackedType(field));
     return packed;
   });
   if (source.empty()) return Refuse(sqlstate::kNotSupported, "ingested rows that cannot be flushed are read by one worker");
   std::vector<std::string> values;
   for (const tables::Field& field : table->metadata.fields) values.push_back(UnflushedValue(field, values.size()));
   const Target target{{"", folder.substr(folder.rfind('/') + 1), 1, "", 0755, folder}, table};
-  // The row log has no scales, and these rows need the types of the stored ones.
-  auto shape = std::make_shared<tables::Snapshot>();
-  shape->metadata = target.snapshot->metadata;
-  for (tables::Field& field : shape->metadata.fields) SetFieldProperty(field_property::kKeepsScale, "", &field);
-  return "SELECT " + FittedColumns({target.relation, std::move(shape)}, values) + " FROM " + source;
+  return "SELECT " + FittedColumns(target, values) + " FROM " + source;
 }
 
 }  // namespace tusk::sql::warehouse

@@ -31,9 +31,8 @@ bool IsBareNumeric(const types::Type& type) {
 }
 
 // The engine's cast between two DECIMAL types would round an exact value without an error.
-std::string WithoutRounding(const tables::Field& field, const std::string& value) {
-  if (KeepsScale(field)) return "CAST(" + value + " AS TUSK_NUMERIC)";
-  return IsBareNumeric(ColumnType(field)) ? "tusk_store_numeric(" + value + ")" : value;
+std::string WithoutRounding(const std::string& value, const types::Type& type) {
+  return IsBareNumeric(type) ? FormatSql("CAST({} AS {})", RawSql(value), RawSql(types::EngineTypeOf(type))) : value;
 }
 
 // Converts a value of any type as an assignment does. It is an error if the column would have to round it.
@@ -41,9 +40,7 @@ std::string LoadedValue(const std::string& value, const types::Type& type) {
   std::string fitted = FitCall(value, type);
   if (type.is_array() && type.oid != types::oid::kEngine)
     fitted = "tusk_array_dimensions(" + fitted + ", " + std::to_string(type.dimensions) + ")";
-  if (!IsBareNumeric(type)) return fitted;
-  return type.is_array() ? FormatSql("tusk_store_numeric({})", RawSql(fitted))
-                         : WithKeptScale(FormatSql("CAST({} AS TUSK_NUMERIC)", RawSql(fitted)));
+  return WithoutRounding(fitted, type);
 }
 
 // Delta Lake's log writes an empty text or bytea as it writes NULL.
@@ -79,9 +76,8 @@ Result<Target> OpenForWrite(Context& context, const dialect::Name& name, catalog
 
 std::string RowSource(Context& context, const Target& target, const std::vector<tables::DataFile>* files) {
   const bool has_places = ColumnHidingRowPlaces(target.snapshot->metadata) == nullptr;
-  const std::string stored = files != nullptr
-                                 ? StoredRowsWithScales(context, target, *files)
-                                 : MarkWithScales(context.names, {target.snapshot, target.relation.folder, has_places});
+  const std::string stored = files != nullptr ? StoredRows(context, target, *files)
+                                              : context.names.Mark({target.snapshot, target.relation.folder, has_places});
   std::string list;
   for (const tables::Field& field : target.snapshot->metadata.fields) {
     const Sql column = SqlName(field.name);
@@ -158,7 +154,7 @@ bool FillNumbers(Context& context, const Target& target, std::vector<std::string
 }
 
 std::string AsTypeOfColumn(const tables::Field& field, const std::string& value) {
-  if (KeepsScale(field)) return WithKeptScale(value);
+  if (KeepsScale(field)) return WithKeptScale(field, value);
   const std::string shown = ShownType(field);
   return FormatSql("CAST({} AS {})", RawSql(value), RawSql(shown.empty() ? engine::EngineType(field.type) : shown));
 }
@@ -169,7 +165,7 @@ std::string FittedColumns(const Target& target, const std::vector<std::string>& 
   std::string list;
   for (size_t i = 0; i < metadata.fields.size(); ++i) {
     const tables::Field& field = metadata.fields[i];
-    const std::string type = engine::EngineType(field.type), shown = ShownType(field);
+    const std::string type = LosslessType(field), shown = ShownType(field);
     const Sql column = SqlName(field.name);
     std::string value = AsTypeOfColumn(field, values[i].empty() ? DefaultOf(field) : values[i]);
     // A column is read with the engine's cast to JSON, which refuses unpaired surrogates. Such a value must not be stored.
@@ -200,7 +196,7 @@ std::string FittedRows(const Target& target, const std::string& query) {
   std::vector<std::string> values;
   std::string names;
   for (size_t i = 0; i < target.snapshot->metadata.fields.size(); ++i) {
-    values.push_back(WithoutRounding(target.snapshot->metadata.fields[i], "s.c" + std::to_string(i)));
+    values.push_back(WithoutRounding("s.c" + std::to_string(i), ColumnType(target.snapshot->metadata.fields[i])));
     names += (i == 0 ? "c" : ", c") + std::to_string(i);
   }
   return "SELECT " + FittedColumns(target, values) + " FROM (" + query + ") AS s(" + names + ")";

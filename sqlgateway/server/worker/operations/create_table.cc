@@ -14,6 +14,7 @@
 #include "sqlgateway/execution/warehouse/names/indexed_dependencies.h"
 #include "sqlgateway/execution/warehouse/properties/delta_properties.h"
 #include "sqlgateway/execution/warehouse/properties/field_properties.h"
+#include "sqlgateway/execution/warehouse/properties/numeric_scales.h"
 #include "sqlgateway/execution/warehouse/properties/table_properties.h"
 #include "sqlgateway/execution/warehouse/transactions/commit.h"
 #include "sqlgateway/execution/warehouse/transactions/read_versions.h"
@@ -222,8 +223,7 @@ Result<tables::Field> FieldOf(Work& work, const dialect::ColumnDefinition& colum
   tables::Field field{column.name, facts.delta, !column.not_null};
   if (engine::EngineType(facts.delta) != facts.name)
     warehouse::SetFieldProperty(warehouse::field_property::kType, facts.name, &field);
-  warehouse::SetFieldProperty(warehouse::field_property::kTypeName, column.type_name, &field);
-  if (column.type_name == "numeric") warehouse::SetFieldProperty(warehouse::field_property::kKeepsScale, "true", &field);
+  warehouse::DeclareTypeName(column.type_name, &field);
   if (const auto& user = column.resolved.user)
     warehouse::SetUserType(warehouse::UserTypeUse{{user->schema, user->name}, StoredTypeName(column.resolved).ends_with(']')},
                            &field);
@@ -343,10 +343,6 @@ Result<Outcome> CreateRelation(Work& work, const dialect::CreateTable& create, b
         std::any_of(metadata.fields.begin(), metadata.fields.end(), [&](const auto& field) { return field.name == column; });
     if (!known) return Refuse(sqlstate::kUndefinedColumn, "column \"" + column + "\" named in partition key does not exist");
     metadata.partition_columns.push_back(column);
-  }
-  // A continuous view finds the rows that it takes back by their stored values.
-  for (tables::Field& field : metadata.fields) {
-    if (continuous) warehouse::SetFieldProperty(warehouse::field_property::kKeepsScale, "", &field);
   }
   if (create.is_partitioned_by_range) metadata.configuration[kRangeProperty] = "true";
   // The files in a directory for each value would have no column.

@@ -8,6 +8,7 @@
 #include "sqlgateway/execution/warehouse/names/analysis.h"
 #include "sqlgateway/execution/warehouse/names/dependencies.h"
 #include "sqlgateway/execution/warehouse/properties/field_properties.h"
+#include "sqlgateway/execution/warehouse/properties/numeric_scales.h"
 #include "sqlgateway/execution/warehouse/properties/table_properties.h"
 #include "sqlgateway/server/worker/operations/constraints.h"
 #include "sqlgateway/server/worker/operations/indexes.h"
@@ -25,8 +26,8 @@ Result<tables::Field> FieldLike(Work& work, const dialect::LikeClause& like, con
     warehouse::SetFieldProperty(key, warehouse::FieldProperty(original, key), &field);
   };
   copy(property::kType);
-  copy(property::kKeepsScale);
-  if (!warehouse::FieldProperty(original, property::kTypeName).ends_with("serial")) copy(property::kTypeName);
+  if (const std::string name = warehouse::FieldProperty(original, property::kTypeName); !name.ends_with("serial"))
+    warehouse::DeclareTypeName(name, &field);
   if (like.comments) copy(property::kComment);
   warehouse::SetUserType(warehouse::UserTypeOf(original), &field);
   const dialect::Name sequence{source.schema, warehouse::FieldProperty(original, property::kSequence)};

@@ -13,6 +13,7 @@
 #include "sqlgateway/execution/warehouse/files/data_files.h"
 #include "sqlgateway/execution/warehouse/files/deletion_vectors.h"
 #include "sqlgateway/execution/warehouse/names/analysis.h"
+#include "sqlgateway/execution/warehouse/properties/numeric_scales.h"
 #include "sqlgateway/execution/warehouse/properties/table_properties.h"
 #include "sqlgateway/server/worker/authorize.h"
 #include "sqlgateway/server/worker/run_query.h"
@@ -29,7 +30,7 @@ constexpr uint64_t kOptimizedFileBytes = 128ull << 20;
 
 std::string QueryOfStoredRows(Work& work, const warehouse::Target& target, const DataFiles& files) {
   return FormatSql("SELECT {} FROM {}", RawSql(warehouse::ColumnList(target.snapshot->metadata)),
-                   RawSql(warehouse::StoredRowsWithScales(work, target, files)));
+                   RawSql(warehouse::StoredRows(work, target, files)));
 }
 
 // Runs a query with a small result, as a job if it reads much, and returns the values of each column.
@@ -112,10 +113,12 @@ Status RewriteInZOrder(Work& work, const warehouse::Target& target, const DataFi
     sampled.push_back(engine::ZOrderSampleSql(field.name));
   }
   if (columns.size() > 1) {
+    // The rows are sorted by the decimals in the files.
+    const warehouse::Target decimals{target.relation, warehouse::WithoutScales(target.snapshot)};
     // A query with random() would not run as a job.
     const std::string sample =
         FormatSql("SELECT {} FROM {} ORDER BY hash(tusk_file, file_row_number) LIMIT {}", RawSql(text::Join(sampled)),
-                  RawSql(warehouse::StoredRows(work, target, files)), engine::kZOrderSampleRows);
+                  RawSql(warehouse::StoredRows(work, decimals, files)), engine::kZOrderSampleRows);
     TUSK_ASSIGN(auto values, ReadResultColumns(work, sample));
     for (size_t i = 0; i < columns.size(); ++i) columns[i].sample = std::move(values[i]);
   }

@@ -99,7 +99,7 @@ Status RestoreVersion(Work& work, const dialect::Undo& undo, std::vector<std::st
   if (auto lost = FilesOnlyIn(*before.snapshot, *target.snapshot); !lost.empty()) {
     TUSK_TRY(CheckFilesAreKept(work, before, lost));
     const std::string rows = FormatSql("SELECT {} FROM {}", RawSql(warehouse::ColumnList(metadata)),
-                                       RawSql(warehouse::StoredRowsWithScales(work, before, std::move(lost))));
+                                       RawSql(warehouse::StoredRows(work, before, std::move(lost))));
     TUSK_ASSIGN(written, warehouse::WriteRows(work, target, warehouse::FittedRows(target, rows)));
     // A sequence that has been restarted would give the numbers of the restored rows again.
     for (const tables::Field& field : metadata.fields) {
