@@ -28,8 +28,8 @@ using DataFiles = std::vector<tables::DataFile>;
 // If a file loses more rows than this at once, its two versions are compared instead.
 constexpr uint64_t kMaxListedRows = 1'000'000;
 
-// Earlier releases read numerics without their scales. The rows that they have computed would not be found again, so a view whose
-// position lacks this entry is computed anew.
+// Earlier releases read numerics without their scales, and their positions lack this entry. Such a view goes on reading them so
+// until it is refreshed, because it could not find the rows that it has computed otherwise.
 constexpr const char* kScalesEntry = "scales";
 
 struct ChangedFiles {
@@ -92,7 +92,8 @@ class TableInput final : public ViewInput {
   TableInput(catalog::Relation table, tables::SnapshotPtr planned, RowLookup& lookup)
       : table_(std::move(table)), lookup_(lookup), after_(std::move(planned)) {}
 
-  Result<InputPosition> Poll(warehouse::Context& context, const InputPosition&) override {
+  Result<InputPosition> Poll(warehouse::Context& context, const InputPosition& committed) override {
+    reads_scales_ = committed.empty() || committed.contains(kScalesEntry);
     TUSK_ASSIGN(tables::SnapshotPtr newest, context.catalog.CaughtUp(table_.folder));
     return MoveTo(std::move(newest));
   }
@@ -106,17 +107,16 @@ class TableInput final : public ViewInput {
 
   Result<InputRows> Read(ViewQueries& queries, const InputPosition& committed, bool only_after) override {
     warehouse::Context& context = queries.context();
-    InputRows rows{.after = VersionOf(context, {table_, after_}), .needs_recomputation = true};
+    InputRows rows{.after = VersionOf(context, AsRead(after_)), .needs_recomputation = true};
     if (only_after || !committed.contains("id") || !committed.contains("version") || committed.at("id") != after_->metadata.id)
       return rows;
-    if (warehouse::KeepsScales(after_->metadata) && !committed.contains(kScalesEntry)) return rows;
     auto changed = FindChangedFiles(context, std::strtoll(committed.at("version").c_str(), nullptr, 10));
     // The log no longer reaches back so far.
     if (changed.status().code() == Code::kNotFound) return rows;
     if (!changed.ok()) return changed.status();
     if (!*changed) return rows;
     rows.needs_recomputation = false;
-    rows.before = VersionOf(context, {table_, before_});
+    rows.before = VersionOf(context, AsRead(before_));
     ChangedFiles& files = **changed;
     CancelEqualFiles(&files);
     TUSK_ASSIGN(rows.changed_bytes, BytesOfChange(files));
@@ -139,12 +139,16 @@ class TableInput final : public ViewInput {
   void OnCommitted() override { before_ = after_; }
 
  private:
+  warehouse::Target AsRead(const tables::SnapshotPtr& version) const {
+    return {table_, reads_scales_ ? version : warehouse::WithoutScales(version)};
+  }
+
   Result<InputPosition> MoveTo(tables::SnapshotPtr newest) {
     if (!HaveSameLayout(newest->metadata, after_->metadata)) return Aborted("the columns of " + table_.name + " have changed");
     TUSK_TRY(warehouse::CheckHasOwnRows(newest->metadata, table_.name));
     after_ = std::move(newest);
     InputPosition position{{"id", after_->metadata.id}, {"version", std::to_string(after_->version)}};
-    if (warehouse::KeepsScales(after_->metadata)) position[kScalesEntry] = "true";
+    if (reads_scales_) position[kScalesEntry] = "true";
     return position;
   }
 
@@ -184,7 +188,7 @@ class TableInput final : public ViewInput {
       std::ranges::sort(part->files, {}, &tables::DataFile::path);
       if (is_feed) part->metadata.fields.push_back({warehouse::kChangeTypeColumn, "string"});
       return "SELECT " + warehouse::ColumnList(after_->metadata) + " FROM " +
-             context.names.Mark({std::move(part), table_.folder}) +
+             context.names.Mark({AsRead(part).snapshot, table_.folder}) +
              (is_feed ? " WHERE " + warehouse::ChangeFileCondition(removes) : "");
     };
     std::string query = whole.empty() ? "" : select(whole, false);
@@ -194,7 +198,7 @@ class TableInput final : public ViewInput {
 
   // Takes out the files whose deletion vectors have grown a little. Returns the rows that they have lost, or an empty text.
   Result<std::string> TakeHiddenRows(ViewQueries& queries, ChangedFiles* files) const {
-    const warehouse::Target table{table_, after_};
+    const warehouse::Target table = AsRead(after_);
     std::vector<std::string> parts;
     for (size_t i = files->added.size(); i-- > 0 && warehouse::ColumnHidingRowPlaces(after_->metadata) == nullptr;) {
       tables::DataFile file = files->added[i];
@@ -225,6 +229,7 @@ class TableInput final : public ViewInput {
   const catalog::Relation table_;
   RowLookup& lookup_;
   tables::SnapshotPtr before_, after_;
+  bool reads_scales_ = true;
 };
 
 }  // namespace
