@@ -87,7 +87,12 @@ Result<ExportPlan> PlanExport(Work& work, const std::string& query, const dialec
     aliases += (i == 0 ? "" : ", ") + value;
     if (std::ranges::count(options.partition_by, column.name) == 0) {
       // The engine's type does not tell, for example, how far a char(n) is padded.
-      type_texts.push_back(types::TypeText(copy.query_columns ? copy.query_columns->columns.at(i).type : type));
+      const types::Type& declared = copy.query_columns ? copy.query_columns->columns.at(i).type : type;
+      type_texts.push_back(types::TypeText(declared));
+      // Readers of Avro expect the decimals that a column of numeric[] stores.
+      if (options.format == files::FileFormat::kAvro && declared.oid == types::oid::kNumeric && declared.modifier < 0 &&
+          type.is_array())
+        value = FormatSql("tusk_store_numeric({})", RawSql(value));
       if (options.format == files::FileFormat::kParquet) value = ParquetExportSql(value, type, column.engine_type);
     } else if (engine::ValueKindOf(type) != text::ValueKind::kDate && !type.Is(types::oid::kBool)) {
       value = OutputSql(value, type);

@@ -1,5 +1,6 @@
 """The same numerics pass through every pair of a writer and a reader of tables. Expected texts are PostgreSQL's."""
 from collections.abc import Iterator
+from functools import partial
 
 import psycopg
 import pytest
@@ -83,6 +84,10 @@ def copied_lines(session, table):
         return sorted(b"".join(copy).decode().splitlines(keepends=True))
 
 
+def write_by_statements(statements, databases, table):
+    databases.run(statements, table)
+
+
 def write_by_copy(databases, table):
     databases.tusk(f"CREATE TABLE {table} {COLUMNS}")
     with databases.tusk.connection.cursor().copy(f"COPY {table} FROM STDIN") as copy:
@@ -119,7 +124,7 @@ def write_by_keyless_subscription(databases, table):
 
 
 WRITERS = {
-    **{name: lambda databases, table, steps=steps: databases.run(steps, table) for name, steps in STATEMENTS.items()},
+    **{name: partial(write_by_statements, steps) for name, steps in STATEMENTS.items()},
     "copy": write_by_copy,
     "ingest": write_by_ingest,
     "ingested_upserts": write_by_ingested_upserts,
