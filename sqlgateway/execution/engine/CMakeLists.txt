@@ -93,6 +93,7 @@ if(TUSK_HAS_SQL)
       pruning/planned_reads.cc
       pruning/scaled_filters.cc
       pruning/scan_files.cc
+      pruning/time_bounds.cc
       scans/copy_scan.cc
       scans/copy_stream.cc
       scans/deleted_rows.cc

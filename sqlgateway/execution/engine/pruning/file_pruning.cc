@@ -11,6 +11,7 @@
 #include "sqlgateway/execution/engine/formats/text_table.h"
 #include "sqlgateway/execution/engine/pruning/constant_range.h"
 #include "sqlgateway/execution/engine/pruning/partition_filter.h"
+#include "sqlgateway/execution/engine/pruning/time_bounds.h"
 #include "sqlgateway/execution/engine/types.h"
 
 namespace tusk::sql::engine {
@@ -141,7 +142,7 @@ class FilePruner {
 
   // Returns false if bounds say nothing about this IN list.
   bool ApplyList(const ExpressionList& operands) {
-    if (BoundedFieldOf(*operands[0]) == nullptr) return false;
+    if (BoundedFieldOf(BoundedChain(context_, *operands[0])) == nullptr) return false;
     std::vector<ConstantRange> ranges;
     for (size_t i = 1; i < operands.size(); ++i) {
       if (const duckdb::Value* value = ConstantIn(*operands[i]); value != nullptr && value->IsNull()) continue;
@@ -178,9 +179,9 @@ class FilePruner {
     if (const auto range = RangeBeside(right, left)) KeepWith(right, duckdb::FlipComparisonExpression(comparison), *range);
   }
 
-  // Returns the field whose bounds hold for the operand, or null. With a collation, the operand is a call.
-  const tables::Field* BoundedFieldOf(const Expression& operand) const {
-    const Expression& column = WithoutWideningCasts(operand);
+  // Returns the field from whose bounds those of the operand follow, or null. With a collation, the operand is a call.
+  const tables::Field* BoundedFieldOf(const BoundedChain& operand) const {
+    const Expression& column = operand.input();
     const tables::Field* field = columns_.FieldOf(column, snapshot_.metadata);
     if (field == nullptr || IsTextTable(snapshot_.metadata)) return nullptr;
     return column.GetReturnType() == FromDelta(field->type) ? field : nullptr;
@@ -191,17 +192,19 @@ class FilePruner {
   }
 
   void Keep(const Expression& operand, const std::function<bool(const ColumnBounds&)>& may_match) {
-    const tables::Field* field = BoundedFieldOf(operand);
+    const BoundedChain chain(context_, operand);
+    const tables::Field* field = BoundedFieldOf(chain);
     if (field == nullptr) return;
     if (IsPartitionColumn(snapshot_.metadata, field->name)) {
       const FileIndex::Values& values = files_.index->ValuesOf(snapshot_, *field, FromDelta(field->type));
       std::erase_if(files_.places, [&](uint32_t place) {
-        return !may_match(BoundsOfPartition(values[place / STANDARD_VECTOR_SIZE]->GetValue(place % STANDARD_VECTOR_SIZE)));
+        const duckdb::Value value = values[place / STANDARD_VECTOR_SIZE]->GetValue(place % STANDARD_VECTOR_SIZE);
+        return !may_match(chain.Apply(BoundsOfPartition(value)));
       });
       return;
     }
     const FileIndex::Bounds& bounds = files_.index->BoundsOf(snapshot_, *field, files_.places);
-    std::erase_if(files_.places, [&](uint32_t place) { return !may_match(*bounds[place]); });
+    std::erase_if(files_.places, [&](uint32_t place) { return !may_match(chain.Apply(*bounds[place])); });
   }
 
   duckdb::ClientContext& context_;

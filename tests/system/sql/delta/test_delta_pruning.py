@@ -207,3 +207,49 @@ class SkippedFiles(Case):
             other.execute("UPDATE shared SET day = 1 WHERE id = 3")
         self.assertEqual(session.execute("DELETE FROM shared WHERE day = 0").rowcount, 9)
         self.assertEqual(sorted(sql("SELECT id FROM shared")), [3, *range(10, 20)])
+
+
+class DaysOfTimestamps(Case):
+    """Each file has the rows of a few hours around a change of the clocks, or of an ordinary day."""
+
+    # Havana's clocks go back to midnight, and those of St. John's went back across it. Sao Paulo has skipped midnight, Apia a whole
+    # day, and Lord Howe Island skips half an hour.
+    CHANGES = {"America/New_York": "2026-03-08 07:00", "America/Havana": "2026-11-01 05:00", "America/St_Johns": "2006-10-29 02:31",
+               "America/Sao_Paulo": "2018-11-04 03:00", "Pacific/Apia": "2011-12-30 10:00", "Australia/Lord_Howe": "2026-10-03 15:30",
+               "Asia/Kathmandu": "2025-12-31 18:15"}
+
+    def test_no_row_is_lost_around_a_change_of_the_clocks(self) -> None:
+        rng = seeded_random("days of timestamps")
+        for number, (zone, change) in enumerate(self.CHANGES.items()):
+            table = f"around{number}"
+            sql(f"SET timezone = '{zone}'", f"CREATE TABLE {table} (id integer, p integer, z timestamptz, t timestamp, d date) PARTITION BY LIST (p)",
+                f"""INSERT INTO {table} SELECT i, (i + 100) / 3, z, z, z FROM (SELECT i, timestamptz '{change}Z' + interval '10 min' * i
+                    * CASE WHEN abs(i) > 15 THEN 10 ELSE 1 END AS z FROM generate_series(-24, 24) AS t (i)) AS times""")
+            operands = ["z::date", "z::timestamp", "t::date", "t::timestamptz", "d::timestamptz", "(z AT TIME ZONE 'America/St_Johns')::date",
+                        f"(t AT TIME ZONE '{zone}')", "date_trunc('day', z, 'America/Havana')", "date_trunc('month', d)", "date_trunc('day', z)::date",
+                        *(f"date_trunc('{unit}', {column})" for unit in ("hour", "day", "week", "year") for column in "zt")]
+            for operand in operands:
+                values = [f"'{value}'" for value in sql(f"SELECT DISTINCT ({operand})::text FROM {table} ORDER BY 1")]
+                tests = [f"{operator} {rng.choice(values)}" for operator in rng.sample(["=", "<>", "<", "<=", ">", ">="], 2)]
+                tests.append(rng.choice(["IN ({}, {})", "BETWEEN {} AND {}"]).format(*sorted(rng.choices(values, k=2))))
+                for test in tests:
+                    with self.subTest(zone=zone, condition=f"{operand} {test}"):
+                        marked = sql(f"SELECT CASE WHEN {operand} {test} THEN id END FROM {table}")
+                        self.assertEqual(sorted(sql(f"SELECT id FROM {table} WHERE {operand} {test}")), sorted(set(marked) - {None}))
+
+    def test_only_the_files_of_the_day_are_read(self) -> None:
+        sql("SET timezone = 'Asia/Tokyo'", "CREATE TABLE daily (p integer, z timestamptz, t timestamp) PARTITION BY LIST (p)",
+            "INSERT INTO daily SELECT i / 24, t, t FROM generate_series(0, 959) AS s (i), LATERAL (SELECT timestamp '2026-01-01' + i * interval '1 hour') AS l (t)")
+        days = {"= '2026-01-03'": 1, "< '2026-01-03'": 2, "<= '2026-01-03'": 3, "> '2026-02-03'": 6, ">= '2026-02-03'": 7, "<> '2026-01-03'": 39,
+                "BETWEEN '2026-01-03' AND '2026-01-05'": 3, "IN ('2026-01-03', '2026-02-03')": 2}
+        operands = ["z::date", "t::date", "date_trunc('day', z)", "date_trunc('day', t)", "(z AT TIME ZONE 'Asia/Seoul')::date"]
+        conditions = {f"{operand} {test}": count for operand in operands for test, count in days.items()}
+        for condition, count in (conditions | {"date_trunc('month', z) = '2026-02-01'": 9}).items():
+            with self.subTest(condition):
+                self.assertIn(f"Files: {count} of 40", "".join(sql(f"EXPLAIN SELECT t FROM daily WHERE {condition}")))
+        for mode in ("interactive", "batch"):
+            self.assertEqual(sql(f"SET tusk.mode = {mode}", "SELECT count(t) FROM daily WHERE z::date = '2026-01-03'"), [24])
+
+    def tearDown(self) -> None:
+        sql("SET timezone = 'America/New_York'")
+        super().tearDown()
