@@ -53,6 +53,7 @@ if(TUSK_HAS_SQL)
       functions/array_functions.cc
       functions/array_searches.cc
       functions/array_shape.cc
+      functions/bpchar_type.cc
       functions/bytea_concat.cc
       functions/casts.cc
       functions/codec_functions.cc

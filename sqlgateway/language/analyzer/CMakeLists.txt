@@ -33,6 +33,7 @@ tusk_library(sqlgateway_analyzer
     ordering.cc
     overload_calls.cc
     overloads.cc
+    padding.cc
     quantifiers.cc
     queries.cc
     results.cc

@@ -6,6 +6,7 @@
 #include "common/text/sql_template.h"
 #include "sqlgateway/language/analyzer/expressions.h"
 #include "sqlgateway/language/analyzer/numeric_rules.h"
+#include "sqlgateway/language/analyzer/padding.h"
 #include "sqlgateway/language/analyzer/sql_functions.h"
 #include "sqlgateway/language/analyzer/templates.h"
 #include "sqlgateway/language/dialect/writer.h"
@@ -77,8 +78,8 @@ Result<Value> Convert(Scope& scope, Value value, const types::Type& target, Cast
 }
 
 Value Fitted(Value value, int32_t modifier, CastContext context) {
-  // The modifier of a bpchar says how its values are padded, so it is kept.
-  if (modifier < 0 && value.type.oid != types::oid::kBpchar) {
+  if (modifier < 0 && HasPaddingByType(value.type)) return Padded(std::move(value));
+  if (modifier < 0) {
     value.scale = ScaleOf(value);
     value.type.modifier = -1;
   }
@@ -225,10 +226,10 @@ Result<Value> Unify(Scope& scope, std::span<Value* const> values, std::string_vi
   }
   // A literal may be longer or more precise than the modifier of the other values allows.
   types::Type target = common.type;
-  if (!target.user) target.modifier = -1;
   const auto is_unknown_text = [](const Value* value) { return value->is_unknown() && value->form != Value::Form::kNull; };
-  if (!target.user && target.oid != types::oid::kBpchar && std::ranges::any_of(values, is_unknown_text))
-    common.type.modifier = -1;
+  if (!target.user && std::ranges::any_of(values, is_unknown_text)) common.type.modifier = -1;
+  // Values of one char(n) need no padding of their own.
+  if (!target.user && !HasPaddingByType(common.type)) target.modifier = -1;
   for (Value* value : values) {
     if (!CanCoerce(CandidateTypeOf(*value), target, LoosenedContext(scope, CastContext::kImplicit))) {
       return Fail(scope, sqlstate::kCannotCoerce,

@@ -5,6 +5,7 @@
 #include "sqlgateway/language/analyzer/expressions.h"
 #include "sqlgateway/language/analyzer/guards.h"
 #include "sqlgateway/language/analyzer/operators.h"
+#include "sqlgateway/language/analyzer/padding.h"
 
 namespace tusk::sql::analyzer {
 namespace {
@@ -73,7 +74,7 @@ Result<Value> AnalyzeMinMax(Scope& scope, const PgQuery__MinMaxExpr& expression)
   // Of equal numerics with different scales, the first one wins.
   const bool has_mixed_scales = common.type.oid == types::oid::kNumeric && common.scale < 0;
   const bool is_nested = common.type.is_array() || HasFields(common.type);
-  if (!has_mixed_scales && !is_nested && category != 'E' && category != 'T' && category != 'U' &&
+  if (!has_mixed_scales && !HasOwnPadding(common.type) && !is_nested && category != 'E' && category != 'T' && category != 'U' &&
       !common.type.Is(types::oid::kTimeTz))
     return Renamed(common, (is_greatest ? "greatest(" : "least(") + Joined(values) + ")");
   const auto choose = [&](std::vector<Value>& pair) -> Result<Value> {

@@ -6,6 +6,7 @@
 #include "sqlgateway/language/analyzer/analyzer.h"
 #include "sqlgateway/language/analyzer/casts.h"
 #include "sqlgateway/language/analyzer/from_items.h"
+#include "sqlgateway/language/analyzer/padding.h"
 #include "sqlgateway/language/analyzer/sql_functions.h"
 
 namespace tusk::sql::analyzer {
@@ -14,6 +15,7 @@ namespace {
 // Returns the type in which a table holds the values.
 types::Type StorageTypeOf(types::Type type) {
   if (type.oid == types::oid::kJsonb) type.oid = types::oid::kJson;
+  if (HasOwnPadding(type)) type.oid = types::oid::kText;
   if (type.oid == types::oid::kNumeric && type.modifier < 0 && type.engine_type.empty())
     type.modifier = types::NumericModifier(38, 17);
   for (types::Field& field : type.fields) field.type = StorageTypeOf(field.type);

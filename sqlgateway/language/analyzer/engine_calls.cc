@@ -6,6 +6,7 @@
 #include "sqlgateway/language/analyzer/calls.h"
 #include "sqlgateway/language/analyzer/casts.h"
 #include "sqlgateway/language/analyzer/numeric_rules.h"
+#include "sqlgateway/language/analyzer/padding.h"
 #include "sqlgateway/language/dialect/system_names.h"
 #include "sqlgateway/language/dialect/writer.h"
 
@@ -44,7 +45,7 @@ Result<Value> EngineOperand(Scope& scope, Value value) {
   if (value.form == Value::Form::kInteger) value.sql = value.literal;
   if (value.is_unknown() && value.form == Value::Form::kParameter) return Resolved(scope, std::move(value));
   if (value.type.Is(types::oid::kJsonb)) return Coerce(scope, std::move(value), {types::oid::kJson}, CastContext::kExplicit);
-  return NativeNumeric(std::move(value));
+  return NativeNumeric(Unpadded(std::move(value)));
 }
 
 Result<Value> EngineExpression(Scope& scope, std::vector<Value> operands, const PrintOperands& print) {

@@ -10,6 +10,7 @@
 #include "sqlgateway/language/analyzer/expressions.h"
 #include "sqlgateway/language/analyzer/model_calls.h"
 #include "sqlgateway/language/analyzer/operators.h"
+#include "sqlgateway/language/analyzer/padding.h"
 #include "sqlgateway/language/analyzer/queries.h"
 #include "sqlgateway/language/analyzer/templates.h"
 #include "sqlgateway/language/dialect/limits.h"
@@ -263,6 +264,7 @@ Result<std::string> AnalyzeFromItem(Scope& scope, const Node& item) {
 }  // namespace
 
 Value ReadStored(std::string sql, const types::Type& type) {
+  if (HasOwnPadding(type)) return {FormatSql("CAST({} AS {})", RawSql(sql), RawSql(types::EngineTypeOf(type))), type};
   const functions::Signature* const stored = functions::BuiltIns().FindStored(type.oid);
   if (stored == nullptr) return FromEngine(std::move(sql), type);
   const auto convert = [&](const Value& one) { return Computed(ExpandTemplate(*stored, "", {&one, 1}, one.type), one.type); };

@@ -9,6 +9,7 @@
 #include "sqlgateway/language/analyzer/casts.h"
 #include "sqlgateway/language/analyzer/numeric_rules.h"
 #include "sqlgateway/language/analyzer/overloads.h"
+#include "sqlgateway/language/analyzer/padding.h"
 
 namespace tusk::sql::analyzer {
 namespace {
@@ -113,7 +114,10 @@ Result<Value> NullIf(Scope& scope, Value left, Value right, int location) {
     TUSK_ASSIGN(const Value equal, ApplyOperator(scope, "=", pair[0], pair[1], location));
     TUSK_ASSIGN(const auto native, AsNativeComparison(scope, "=", pair[0], pair[1]));
     const bool keeps_type = !native || types::IsSameType(native->left.type, pair[0].type);
-    TUSK_ASSIGN(const Value value, Resolved(scope, keeps_type ? pair[0] : native->left));
+    // The compared form of a bpchar has lost its trailing spaces.
+    const bool becomes_bpchar = !keeps_type && native->left.type.Is(types::oid::kBpchar);
+    TUSK_ASSIGN(const Value value, becomes_bpchar ? Coerce(scope, pair[0], {types::oid::kBpchar})
+                                                  : Resolved(scope, keeps_type ? pair[0] : native->left));
     return Renamed(value, "(CASE WHEN " + equal.sql + " THEN NULL ELSE " + value.sql + " END)");
   });
 }
@@ -174,7 +178,7 @@ Result<std::optional<NativeOperands>> AsNativeComparison(Scope& scope, std::stri
   } else {
     return std::optional<NativeOperands>();
   }
-  return std::optional(NativeOperands{std::move(operands[0]), std::move(operands[1])});
+  return std::optional(NativeOperands{Unpadded(std::move(operands[0])), Unpadded(std::move(operands[1]))});
 }
 
 Result<Value> ApplyOperator(Scope& scope, std::string_view name, Value left, Value right, int location) {

@@ -2,9 +2,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/text/sql_template.h"
 #include "sqlgateway/language/analyzer/calls.h"
 #include "sqlgateway/language/analyzer/casts.h"
 #include "sqlgateway/language/analyzer/numeric_rules.h"
+#include "sqlgateway/language/analyzer/padding.h"
 
 namespace tusk::sql::analyzer {
 namespace {
@@ -33,9 +35,8 @@ types::Type ResultTypeOf(const Overload& overload, std::span<const Value> argume
   if (record != nullptr && type.Is(types::oid::kRecord) && type.fields.empty()) return *record;
   type.modifier = -1;
   for (const Value& argument : arguments) {
-    // The modifier says how a bpchar is padded.
-    if (type.oid == types::oid::kBpchar && argument.type.oid == type.oid)
-      type.modifier = std::max(type.modifier, argument.type.modifier);
+    // The modifier says how a bpchar is padded. All polymorphic arguments have the same.
+    if (type.oid == types::oid::kBpchar && argument.type.oid == type.oid) type.modifier = argument.type.modifier;
     if (type.is_array() && argument.type.oid == type.oid && signature.result.polymorphism != Polymorphism::kNone) {
       const bool adds_dimension =
           signature.kind == functions::Signature::Kind::kAggregate && signature.body.find("array_agg") != std::string::npos;
@@ -94,10 +95,12 @@ Status CoerceArguments(Scope& scope, const Overload& overload, std::vector<Value
     // A signature sees the first subscript of an int2vector in its type.
     if (parameter.polymorphism == Polymorphism::kArray && VectorAsArray(argument.type).is_array() && !argument.type.is_array())
       continue;
-    if (type) type->modifier = -1;
+    // A char(n) keeps its length, which says how it is padded.
+    if (type) type->modifier = type->oid == argument.type.oid && HasPaddingByType(argument.type) ? argument.type.modifier : -1;
     TUSK_ASSIGN(argument, type ? Coerce(scope, std::move(argument), *type) : Resolved(scope, std::move(argument)));
   }
   if (polymorphic.size() > 1) UnifyNumerics(polymorphic);
+  UnifyPaddings(polymorphic);
   return OkStatus();
 }
 
@@ -125,6 +128,12 @@ Result<Value> ApplyOverload(Scope& scope, const Overload& overload, std::string_
   // The elements of an array of int2vector are lists themselves, which the signature would flatten.
   if (name == "unnest" && arguments[0].type.dimensions == 1 && VectorAsArray(type).is_array())
     return Computed(arguments[0].sql, type);
+  // The engine's min and max would compare the trailing spaces.
+  if ((name == "min" || name == "max") && HasOwnPadding(type)) {
+    return Computed(FormatSql("arg_{}({}, {}){}", RawSql(std::string(name)), RawSql(arguments[0].sql),
+                              RawSql(Unpadded(arguments[0]).sql), RawSql(clauses.tail)),
+                    type);
+  }
   Value result =
       Computed(ExpandTemplate(signature, name, arguments, type, WithOrderOfDistinct(clauses, signature, name, arguments)), type);
   result.location = location;

@@ -6,6 +6,7 @@
 #include "sqlgateway/language/analyzer/numeric_rules.h"
 #include "sqlgateway/language/analyzer/operators.h"
 #include "sqlgateway/language/analyzer/overloads.h"
+#include "sqlgateway/language/analyzer/padding.h"
 
 namespace tusk::sql::analyzer {
 namespace {
@@ -29,7 +30,7 @@ Result<Value> InItems(Scope& scope, std::string_view name, const Value& left, st
   for (Value& item : items) {
     TUSK_ASSIGN(item, Coerce(scope, std::move(item), type, CastContext::kExplicit));
     WidenIfIncomparable(&item, {&left, 1});
-    list.append(list.empty() ? "" : ", ").append(ComparedText(item));
+    list.append(list.empty() ? "" : ", ").append(ComparedText(Unpadded(item)));
   }
   WidenIfIncomparable(&native->left, items);
   return BooleanValue(native->left.sql + (name == "=" ? " IN (" : " NOT IN (") + list + ")");
@@ -96,6 +97,7 @@ Result<Value> AnalyzeAnyOrAll(Scope& scope, const PgQuery__AExpr& expression, st
     return InItems(scope, name, left, std::move(array.items), expression.location);
   if (array.type.dimensions > 1) array = {"tusk_array_elements(" + array.sql + ")", types::ArrayOf(types::ElementOf(array.type))};
   if (use == Use::kFilter && is_any && name == "=") {
+    array = Unpadded(std::move(array));
     TUSK_ASSIGN(const auto native, AsNativeComparison(scope, name, left, {"k_each", types::ElementOf(array.type)}));
     // list_contains compares the texts of jsonb values.
     if (native && native->right.sql == "k_each" && array.type.oid != types::oid::kJsonb && array.type.oid != types::oid::kRecord)

@@ -7,6 +7,7 @@
 
 #include "common/text/sql_template.h"
 #include "sqlgateway/language/analyzer/coercion.h"
+#include "sqlgateway/language/analyzer/padding.h"
 #include "sqlgateway/language/dialect/writer.h"
 
 namespace tusk::sql::analyzer {
@@ -73,6 +74,10 @@ std::string ExpandTemplate(const functions::Signature& signature, std::string_vi
         break;
       case 'n':
         append_arguments(next, [](const Value& value) { return WithObjectNames(value).sql; });
+        ++i;
+        break;
+      case 'u':
+        append_arguments(next, [](const Value& value) { return Unpadded(value).sql; });
         ++i;
         break;
       case 'T':

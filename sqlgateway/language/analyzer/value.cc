@@ -6,6 +6,7 @@
 
 #include "common/text/delimited.h"
 #include "common/text/sql_template.h"
+#include "sqlgateway/language/analyzer/padding.h"
 #include "sqlgateway/language/dialect/writer.h"
 #include "sqlgateway/values/protocol/sql_error.h"
 
@@ -38,7 +39,8 @@ bool HasEnumInside(const types::Type& type) {
 }
 
 bool HasCollationInside(const types::Type& type) {
-  if (type.oid != types::oid::kRecord) return type.oid == types::oid::kNumeric || type.oid == types::oid::kJsonb;
+  if (type.oid != types::oid::kRecord)
+    return type.oid == types::oid::kNumeric || type.oid == types::oid::kJsonb || HasOwnPadding(type);
   return std::ranges::any_of(type.fields, [](const types::Field& field) { return HasCollationInside(field.type); });
 }
 
@@ -184,7 +186,7 @@ Value CollationKeyOf(const Value& value) {
   if (value.type.oid == types::oid::kNumeric)
     return {"tusk_numeric_key(CAST(" + value.sql + " AS TUSK_NUMERIC))", {types::oid::kBytea}};
   if (value.type.oid == types::oid::kJsonb) return {"tusk_jsonb_sort_key(" + value.sql + ")", {types::oid::kBytea}};
-  return MapFields(value, CollationKeyOf);
+  return HasOwnPadding(value.type) ? Unpadded(value) : MapFields(value, CollationKeyOf);
 }
 
 std::string ErrorExpression(std::string_view code, const std::string& message) {

@@ -66,8 +66,8 @@ Result<Value> Reusing(std::vector<Value> values, const LetBody& body);
 Value MapElements(const Value& value, const std::function<Value(const Value&)>& convert);
 // Returns a value that sorts as PostgreSQL sorts this one. They differ only for enums.
 Value SortKeyOf(const Value& value);
-// Equal values of numeric and jsonb can have different bytes, which some operators of the engine compare. Returns a value whose
-// bytes compare as this one does, or the value itself if it has neither type inside.
+// Equal values of numeric, jsonb and bpchar can have different bytes, which some operators of the engine compare. Returns a value
+// whose bytes compare as this one does, or the value itself if it has none of these types inside.
 Value CollationKeyOf(const Value& value);
 // Returns the labels of an enum as a list of the engine.
 std::string LabelsOf(const types::UserType& enumeration);

@@ -261,7 +261,7 @@ ordered percentile_disc(float8; anyelement) -> anyelement =
 ordered percentile_disc(float8[]; anyelement) -> anyarray =
   list_transform([list_filter(list($2$<)$!, lambda k_value: k_value IS NOT NULL)], lambda k_sorted: CASE WHEN len(k_sorted) > 0 THEN
     list_transform($1, lambda k_fraction: k_sorted[tusk_percentile_subscript(k_fraction, len(k_sorted))]) END)[1]
-ordered mode(; anyelement) -> anyelement = list_extract(list($1$<)$!, tusk_mode_subscript(list($1$<)$!))
+ordered mode(; anyelement) -> anyelement = list_extract(list($1$<)$!, tusk_mode_subscript(list($u1$<)$!))
 
 # The state of a continuous view keeps a numeric as a text that tells whether it is inexact.
 function tusk_marked_text(numeric) -> text = tusk_marked_text(CAST($1 AS TUSK_NUMERIC))

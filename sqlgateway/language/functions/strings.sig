@@ -1,34 +1,34 @@
 # The character types and bytea (PostgreSQL's manual, 8.3, 8.4, 9.4, 9.5 and 9.7).
 #
-# A bpchar value has no trailing spaces in the engine, so $t1 is needed where its padding counts. Earlier releases and other
-# writers of a table may have stored the spaces.
+# A bpchar argument has either of the forms in analyzer/padding.h, so $t1 is needed where its padding counts, and $u1 where it does
+# not. Earlier releases and other writers of a table may have stored the padding of char(n).
 
 stored (bpchar) = tusk_bpchar($1)
 
 # Casts
 cast implicit(text) -> varchar = $1
-cast implicit(text) -> bpchar = tusk_bpchar($1)
+cast implicit(text) -> bpchar = CAST($1 AS $R)
 cast implicit(text) -> name = tusk_name($1)
 cast assignment(text) -> char = tusk_char($1)
 cast implicit(varchar) -> text = $1
-cast implicit(varchar) -> bpchar = tusk_bpchar($1)
+cast implicit(varchar) -> bpchar = CAST($1 AS $R)
 cast implicit(varchar) -> name = tusk_name($1)
 cast assignment(varchar) -> char = tusk_char($1)
-cast implicit(bpchar) -> text = $1
-cast implicit(bpchar) -> varchar = $1
+cast implicit(bpchar) -> text = $u1
+cast implicit(bpchar) -> varchar = $u1
 cast implicit(bpchar) -> name = tusk_bpchar(tusk_name($1))
 cast assignment(bpchar) -> char = tusk_char($t1)
 cast implicit(name) -> text = $1
 cast assignment(name) -> varchar = $1
-cast assignment(name) -> bpchar = tusk_bpchar($1)
+cast assignment(name) -> bpchar = CAST($1 AS $R)
 cast implicit(char) -> text = tusk_char_text($1)
 cast assignment(char) -> varchar = tusk_char_text($1)
-cast assignment(char) -> bpchar = tusk_bpchar(tusk_char_text($1))
+cast assignment(char) -> bpchar = CAST(tusk_char_text($1) AS $R)
 cast explicit(char) -> int4 = tusk_char_code($1)
 cast explicit(int4) -> char = tusk_char_of_code($1)
 cast assignment(bool) -> text = CAST($1 AS VARCHAR)
 cast assignment(bool) -> varchar = CAST($1 AS VARCHAR)
-cast assignment(bool) -> bpchar = CAST($1 AS VARCHAR)
+cast assignment(bool) -> bpchar = CAST(CAST($1 AS VARCHAR) AS $R)
 
 # Comparisons
 compare (text, text)
@@ -62,7 +62,7 @@ aggregate string_agg(bytea, bytea) -> bytea = tusk_string_agg($^$1, coalesce($2,
 
 # Lengths and positions
 function length char_length character_length(text) -> int4 = CAST(length($1) AS INTEGER)
-function length char_length character_length(bpchar) -> int4 = CAST(length($1) AS INTEGER)
+function length char_length character_length(bpchar) -> int4 = CAST(length($u1) AS INTEGER)
 function length octet_length(bytea) -> int4 = CAST(octet_length($1) AS INTEGER)
 function length(bytea, name) -> int4 = CAST(length(tusk_convert_from($1, $2)) AS INTEGER)
 function octet_length(text) -> int4 = CAST(strlen($1) AS INTEGER)

@@ -20,7 +20,7 @@ constexpr auto kBuiltInTypes = std::to_array<BuiltInType>({
     {oid::kInt2, 1005, "int2", "smallint", "SMALLINT", 2, 'N'},
     {oid::kUnknown, 0, "unknown", "unknown", "VARCHAR", -2, 'X'},
     {oid::kVarchar, 1015, "varchar", "character varying", "VARCHAR", -1, 'S'},
-    {oid::kBpchar, 1014, "bpchar", "character", "VARCHAR", -1, 'S'},
+    {oid::kBpchar, 1014, "bpchar", "character", "TUSK_BPCHAR", -1, 'S'},
     {oid::kName, 1003, "name", "name", "VARCHAR", 64, 'S'},
     {oid::kChar, 1002, "char", "\"char\"", "VARCHAR", 1, 'Z'},
     {oid::kBytea, 1001, "bytea", "bytea", "BLOB", -1, 'U'},

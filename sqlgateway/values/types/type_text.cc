@@ -200,6 +200,7 @@ std::string EngineTypeOf(const Type& type) {
     if (precision <= kMaxDecimalDigits && scale >= 0 && scale <= precision)
       return WithDimensions("DECIMAL(" + std::to_string(precision) + "," + std::to_string(scale) + ")", type);
   }
+  if (type.oid == oid::kBpchar && type.modifier >= 0) return WithDimensions("VARCHAR", type);
   if (type.oid == oid::kRecord) {
     std::string list;
     for (size_t i = 0; i < type.fields.size(); ++i)

@@ -37,7 +37,7 @@ class BoundedTextCodec final : public PlainTextCodec {
   void Output(const ValueIn& value, std::string* out) override {
     is_padded_ ? strings::AppendPadded(value.Bytes(), length_, out) : PlainTextCodec::Output(value, out);
   }
-  bool NeedsFit(const duckdb::LogicalType& /*type*/) const override { return length_ >= 0 || is_padded_; }
+  bool NeedsFit(const duckdb::LogicalType& /*type*/) const override { return length_ >= 0; }
   Status Fit(const ValueIn& value, bool is_explicit, const ValueOut& out) override {
     return FitText(value.Bytes(), is_explicit, out);
   }
@@ -52,6 +52,11 @@ class BoundedTextCodec final : public PlainTextCodec {
 
   const int32_t length_;
   const bool is_padded_;
+};
+
+class UnboundedBpcharCodec final : public PlainTextCodec {
+ public:
+  duckdb::LogicalType EngineType() const override { return BpcharType(); }
 };
 
 class NameCodec final : public PlainTextCodec {
@@ -150,7 +155,9 @@ std::unique_ptr<Codec> MakeStringCodec(uint32_t oid, int32_t modifier, const Cod
   switch (oid) {
     case types::oid::kText: return std::make_unique<PlainTextCodec>();
     case types::oid::kVarchar: return std::make_unique<BoundedTextCodec>(modifier, false);
-    case types::oid::kBpchar: return std::make_unique<BoundedTextCodec>(modifier, true);
+    case types::oid::kBpchar:
+      if (modifier < 0) return std::make_unique<UnboundedBpcharCodec>();
+      return std::make_unique<BoundedTextCodec>(modifier, true);
     case types::oid::kName: return std::make_unique<NameCodec>();
     case types::oid::kChar: return std::make_unique<SingleByteCodec>();
     case types::oid::kBytea: return std::make_unique<ByteaCodec>(OutputSettingsOf(context.client()).escapes_bytea);
@@ -165,6 +172,7 @@ void AddStringFunctions(duckdb::DatabaseInstance& database) {
   AddTextFunctions(database);
   AddStringAggregate(database);
   AddPatternFunctions(database);
+  AddBpcharType(database);
   AddJsonbType(database);
   AddJsonFunctions(database);
 }

@@ -18,9 +18,12 @@ namespace tusk::sql::engine {
 void AddTextFunctions(duckdb::DatabaseInstance& database);
 void AddStringAggregate(duckdb::DatabaseInstance& database);
 void AddPatternFunctions(duckdb::DatabaseInstance& database);
+void AddBpcharType(duckdb::DatabaseInstance& database);
 void AddJsonbType(duckdb::DatabaseInstance& database);
 void AddJsonFunctions(duckdb::DatabaseInstance& database);
 
+// The engine type of bpchar without a length. It is a string that compares without its trailing spaces.
+duckdb::LogicalType BpcharType();
 // The engine type of jsonb. It is a string in normal form that compares by strings::JsonbSortKey.
 duckdb::LogicalType JsonbType();
 
