@@ -49,6 +49,7 @@ tusk_library(sqlgateway_analyzer
     templates.cc
     type_names.cc
     value.cc
+    visible_changes.cc
     windows.cc
     with_queries.cc
   DEPS tusk::common_base tusk::common_json tusk::common_text tusk::sqlgateway_dialect tusk::sqlgateway_functions tusk::sqlgateway_protocol tusk::sqlgateway_types)

@@ -1,6 +1,7 @@
 #include "sqlgateway/language/analyzer/analyzer.h"
 
 #include <algorithm>
+#include <span>
 #include <utility>
 
 #include "sqlgateway/language/analyzer/casts.h"
@@ -10,6 +11,7 @@
 #include "sqlgateway/language/analyzer/from_items.h"
 #include "sqlgateway/language/analyzer/sequence_calls.h"
 #include "sqlgateway/language/analyzer/sql_functions.h"
+#include "sqlgateway/language/analyzer/visible_changes.h"
 #include "sqlgateway/language/dialect/parse.h"
 #include "sqlgateway/language/dialect/scanner.h"
 #include "sqlgateway/language/dialect/source.h"
@@ -28,6 +30,8 @@ auto WithScope(Analysis* analysis, const Function& analyze) {
   if (!result.ok() || !analysis->needs_row_marks) return result;
   analysis->marks_rows = true;
   analysis->parameters = declared;
+  analysis->reads.clear();
+  analysis->changes.clear();
   Scope again{*analysis};
   return analyze(again);
 }
@@ -71,6 +75,7 @@ Status AnalyzeCopy(Scope& scope, const PgQuery__CopyStmt& syntax, dialect::Copy*
       if (!copy->columns.empty() && std::ranges::count(copy->columns, column.name) == 0) defaults += " " + column.default_sql;
     }
     TUSK_TRY(CheckSequenceCalls(scope, defaults, defaults));
+    TUSK_TRY(CheckDefaultsIn(scope, table, defaults));
     if (syntax.where_clause == nullptr) return OkStatus();
     scope.ranges = {RangeOfRelation(table, copy->table->name, NewEngineAlias(scope, copy->table->name))};
     scope.analysis.allows_subqueries = false;
@@ -137,7 +142,6 @@ Result<ResultColumnsPtr> AnalyzeBody(Scope& scope, const Node& syntax, dialect::
   return ResultColumnsPtr();
 }
 
-// Those of functions do not count, because a volatile function sees the statement's changes.
 bool HasWrittenSubqueryInReturning(std::string_view text) {
   dialect::Scanner scanner(text);
   bool is_in_returning = false;
@@ -148,11 +152,18 @@ bool HasWrittenSubqueryInReturning(std::string_view text) {
   return false;
 }
 
-// A subquery in RETURNING sees the tables as the statement found them, as the steps of a WITH do.
+bool HasStableReadInReturning(const Analysis& analysis) {
+  if (analysis.changes.empty()) return false;
+  return std::ranges::any_of(std::span(analysis.reads).subspan(analysis.changes.back().end_read),
+                             [](const TableRead& read) { return read.volatile_function.empty(); });
+}
+
+// In RETURNING, a subquery or a function that is not volatile sees the tables as the statement found them, as the steps of a WITH do.
 template <class Change>
-void DeferIfReturningReadsTables(dialect::Statement* statement) {
+void DeferIfReturningReadsTables(const Analysis& analysis, dialect::Statement* statement) {
   Change* const change = std::get_if<Change>(&statement->body);
-  if (change == nullptr || change->returning.empty() || !HasWrittenSubqueryInReturning(statement->text)) return;
+  if (change == nullptr || change->returning.empty()) return;
+  if (!HasStableReadInReturning(analysis) && !HasWrittenSubqueryInReturning(statement->text)) return;
   dialect::Steps steps;
   steps.steps.push_back({.body = std::move(*change)});
   statement->body = std::move(steps);
@@ -173,9 +184,10 @@ Result<Analyzed> Analyze(const dialect::Statement& statement, const Options& opt
                 TUSK_ASSIGN(result.columns, AnalyzeBody(scope, *statement.syntax, &result.statement.body));
                 return result;
               }));
-  DeferIfReturningReadsTables<dialect::Insert>(&analyzed.statement);
-  DeferIfReturningReadsTables<dialect::Update>(&analyzed.statement);
-  DeferIfReturningReadsTables<dialect::Delete>(&analyzed.statement);
+  DeferIfReturningReadsTables<dialect::Insert>(analysis, &analyzed.statement);
+  DeferIfReturningReadsTables<dialect::Update>(analysis, &analyzed.statement);
+  DeferIfReturningReadsTables<dialect::Delete>(analysis, &analyzed.statement);
+  if (std::holds_alternative<dialect::Steps>(analyzed.statement.body)) TUSK_TRY(CheckVolatileReadsOfSteps(analysis));
   analyzed.parameters = std::move(analysis.parameters);
   analyzed.parameters.resize(std::max(analyzed.parameters.size(), static_cast<size_t>(statement.parameters)));
   for (types::Type& type : analyzed.parameters) {
@@ -204,6 +216,7 @@ Result<Relation> AnalyzeView(const dialect::Statement& statement, const std::vec
     for (size_t i = 0; i < names.size(); ++i) query.targets[i].name = names[i];
     Relation view{Relation::Kind::kView, "(" + Print(query) + ")"};
     for (const Column& column : query.targets) view.columns.push_back({column.name, column.value.type});
+    view.tables = scope.analysis.reads;
     return view;
   });
 }

@@ -192,7 +192,7 @@ Result<std::optional<Value>> SumOfShiftedColumn(Scope& scope, const Call& call) 
                {types::oid::kInt8}));
 }
 
-// A window function also reads the rows that take other branches of the CASE around it.
+// An aggregate or a window function also reads the rows that take other branches of the CASE around it.
 Result<Value> AnalyzeCallOverAllRows(Scope& scope, const PgQuery__FuncCall& syntax) {
   std::vector<std::string> conditions = std::exchange(scope.skip_conditions, {});
   Result<Value> value = AnalyzeCall(scope, syntax);
@@ -269,17 +269,21 @@ Result<CallResult> ResolveCall(Scope& scope, Call call) {
                     signature.columns.size() == 1 ? signature.columns[0].name : ""};
 }
 
+bool IsAggregateCall(const PgQuery__FuncCall& syntax) {
+  const auto signatures = functions::BuiltIns().Find(dialect::SystemNameOf(List(syntax.n_funcname, syntax.funcname)).name);
+  return !signatures.empty() && syntax.over == nullptr &&
+         (signatures[0].kind == SignatureKind::kAggregate || signatures[0].kind == SignatureKind::kOrderedAggregate);
+}
+
 Result<Value> AnalyzeCall(Scope& scope, const PgQuery__FuncCall& syntax) {
-  if (syntax.over != nullptr && !scope.skip_conditions.empty()) return AnalyzeCallOverAllRows(scope, syntax);
+  const bool is_aggregate = IsAggregateCall(syntax);
+  if ((syntax.over != nullptr || is_aggregate) && !scope.skip_conditions.empty()) return AnalyzeCallOverAllRows(scope, syntax);
   const auto signatures = functions::BuiltIns().Find(dialect::SystemNameOf(List(syntax.n_funcname, syntax.funcname)).name);
   if (!signatures.empty() && signatures[0].kind == SignatureKind::kSet) return AnalyzeSetCall(scope, syntax);
   TUSK_ASSIGN(std::optional<Value> feature, AnalyzeFeatureFunction(scope, syntax));
   if (feature) return std::move(*feature);
   const size_t first_use = scope.uses ? scope.uses->columns.size() : 0;
   const size_t own_references = scope.references, outer_references = ReferencesOutside(scope);
-  const bool is_aggregate =
-      !signatures.empty() && syntax.over == nullptr &&
-      (signatures[0].kind == SignatureKind::kAggregate || signatures[0].kind == SignatureKind::kOrderedAggregate);
   // The arguments of an aggregate are evaluated for single rows.
   const bool sees_groups = std::exchange(scope.sees_groups, scope.sees_groups && !is_aggregate);
   TUSK_ASSIGN(Call call, PrepareCall(scope, syntax));

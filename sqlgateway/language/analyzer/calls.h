@@ -69,5 +69,7 @@ Result<Value> EngineOperand(Scope& scope, Value value);
 
 // This is defined in special_calls.cc. It returns nothing unless the call depends on more than the types of signatures can say.
 Result<std::optional<Value>> CallSpecial(Scope& scope, const Call& call);
+// Whether it calls one of the declared aggregates, and has no OVER.
+bool IsAggregateCall(const PgQuery__FuncCall& syntax);
 
 }  // namespace tusk::sql::analyzer

@@ -24,6 +24,13 @@ struct RelationColumn {
   bool is_always_generated = false;
 };
 
+struct TableRead {
+  // It has a schema.
+  dialect::Name table{};
+  // The volatile function within which the table is read, or an empty text.
+  std::string volatile_function{};
+};
+
 struct Relation {
   enum class Kind { kTable, kView, kFiles, kSystem };
   Kind kind = Kind::kTable;
@@ -38,6 +45,8 @@ struct Relation {
   bool has_partitions = false;
   // These are set for a model: its encoded definition (model_definition.h), and the engine's name of its table.
   std::string model{}, model_table{};
+  // The tables that hold its current rows: itself and its attached partitions, or those that a view reads.
+  std::vector<TableRead> tables{};
 };
 
 struct FunctionArgument {

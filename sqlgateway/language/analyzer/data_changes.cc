@@ -9,6 +9,7 @@
 #include "sqlgateway/language/analyzer/from_items.h"
 #include "sqlgateway/language/analyzer/guards.h"
 #include "sqlgateway/language/analyzer/sequence_calls.h"
+#include "sqlgateway/language/analyzer/visible_changes.h"
 #include "sqlgateway/language/dialect/statements.h"
 
 namespace tusk::sql::analyzer {
@@ -27,7 +28,7 @@ struct ChangedTable {
 Result<ChangedTable> OpenChangedTable(Scope& scope, const PgQuery__RangeVar& table) {
   ChangedTable changed{dialect::NameOf(table), table.alias != nullptr ? table.alias->aliasname : ""};
   TUSK_ASSIGN(changed.relation, scope.analysis.catalog.FindTarget(changed.name));
-  scope.analysis.changed_table = changed.relation.oid;
+  scope.analysis.changes.push_back({changed.relation.tables, scope.analysis.reads.size()});
   if (!table.inh && changed.relation.has_partitions)
     return Unsupported(scope, "changing ONLY a table with attached partitions is not supported", table.location,
                        "It has no rows of its own.");
@@ -99,6 +100,7 @@ Result<std::vector<dialect::Assignment>> AnalyzeAssignments(Scope& scope, const 
                              ? AssignedField(scope, *target.val->multi_assign_ref, *column)
                              : AssignedValue(scope, *target.val, *column, false));
     }
+    TUSK_TRY(CheckDefaultsIn(scope, table.relation, value.sql));
     dialect::Assignment& assignment = earlier != assignments.end() ? *earlier : assignments.emplace_back();
     assignment = {column->name, std::move(value.sql)};
   }
@@ -120,11 +122,15 @@ Scope ScopeOfSeparateClause(const Scope& statement, const std::string& with) {
 // RETURNING runs after the change, and sees only the changed rows.
 template <class Statement>
 Result<AnalyzedChange> WithReturning(Scope scope, const ChangedTable& table, Nodes targets, Reader reader, Statement statement) {
+  scope.analysis.changes.back().end_read = scope.analysis.reads.size();
   AnalyzedChange change;
   if (!targets.empty()) {
     NewEngineAlias(scope, table.range.alias);
     scope.ranges = {table.range};
+    const VolatileReads reads(scope, table.relation);
     TUSK_ASSIGN(change.columns, AnalyzeTargets(scope, targets));
+    if (table.relation.has_partitions) TUSK_TRY(reads.Refuse());
+    for (Column& column : change.columns) column.value.sql = reads.ForOneRowOnly(std::move(column.value.sql));
     statement.returning = FinishColumns(&change.columns, reader);
     statement.returned = ResultColumnsOf(change.columns);
   }
@@ -183,22 +189,34 @@ Status CheckSequenceCallsOfInsert(Scope& scope, const Node* source, const Relati
   return ReadsLastNumber(later) ? CheckSequenceCalls(scope, insert.sql + later, later) : OkStatus();
 }
 
+// `rows` is the engine's text of the new rows.
+bool InsertsOneRowAtMost(const PgQuery__InsertStmt& statement, const std::string& rows) {
+  if (statement.select_stmt == nullptr) return true;
+  const PgQuery__SelectStmt& select = *statement.select_stmt->select_stmt;
+  return select.op == PG_QUERY__SET_OPERATION__SETOP_NONE && select.n_values_lists <= 1 && select.n_from_clause == 0 &&
+         rows.find("unnest(") == std::string::npos;
+}
+
 Result<AnalyzedChange> AnalyzeInsert(Scope& outer, const PgQuery__InsertStmt& statement, Reader reader,
                                      const std::string& engine_rows) {
   Scope scope = outer.Nested();
   TUSK_ASSIGN(const ChangedTable table, OpenChangedTable(scope, *statement.relation));
+  const VolatileReads reads(scope, table.relation);
   TUSK_ASSIGN(const std::string with, AnalyzeWith(scope, statement.with_clause));
   TUSK_ASSIGN(InsertTargets targets, FindInsertTargets(scope, table.relation, table.name.name,
                                                        List(statement.n_cols, statement.cols), statement.override));
   dialect::Insert insert{.table = table.name, .alias = table.alias};
   if (statement.select_stmt != nullptr) {
-    if (statement.select_stmt->select_stmt->n_values_lists == 1) scope.analysis.changed_table = 0;
     TUSK_ASSIGN(insert.sql, AnalyzeInsertedRows(scope, *statement.select_stmt, engine_rows, &targets));
     if (!with.empty()) insert.sql = with + "SELECT * FROM (" + insert.sql + ")";
     for (const RelationColumn* column : targets.columns) insert.columns.push_back(column->name);
   }
   if (statement.on_conflict_clause != nullptr) {
     TUSK_ASSIGN(insert.conflict, AnalyzeConflict(ScopeOfSeparateClause(scope, with), table, *statement.on_conflict_clause));
+  }
+  if (!InsertsOneRowAtMost(statement, insert.sql)) {
+    TUSK_TRY(reads.Refuse());
+    TUSK_TRY(CheckDefaultsIn(scope, table.relation, insert.sql + DefaultsBeside(table.relation, targets)));
   }
   TUSK_ASSIGN(AnalyzedChange change,
               WithReturning(ScopeOfSeparateClause(scope, with), table, List(statement.n_returning_list, statement.returning_list),
@@ -211,12 +229,17 @@ Result<AnalyzedChange> AnalyzeInsert(Scope& outer, const PgQuery__InsertStmt& st
 Result<AnalyzedChange> AnalyzeUpdate(Scope& outer, const PgQuery__UpdateStmt& statement, Reader reader) {
   Scope scope = outer.Nested();
   TUSK_ASSIGN(const ChangedTable table, OpenChangedTable(scope, *statement.relation));
+  const VolatileReads reads(scope, table.relation);
   dialect::Update update{.table = table.name, .alias = table.alias};
   TUSK_ASSIGN(update.with, AnalyzeWith(scope, statement.with_clause));
   scope.ranges = {table.range};
   TUSK_ASSIGN(update.from, AnalyzeFrom(scope, List(statement.n_from_clause, statement.from_clause)));
   TUSK_ASSIGN(update.where, AnalyzeFilter(scope, statement.where_clause, "WHERE"));
+  TUSK_TRY(reads.Refuse());
   TUSK_ASSIGN(update.assignments, AnalyzeAssignments(scope, table, List(statement.n_target_list, statement.target_list)));
+  // Each partition is updated by a query of its own, which does not count the rows of the others.
+  if (table.relation.has_partitions) TUSK_TRY(reads.Refuse());
+  for (dialect::Assignment& assignment : update.assignments) assignment.sql = reads.ForOneRowOnly(std::move(assignment.sql));
   Scope returning = ScopeOfSeparateClause(scope, update.with);
   return WithReturning(std::move(returning), table, List(statement.n_returning_list, statement.returning_list), reader,
                        std::move(update));
@@ -225,11 +248,13 @@ Result<AnalyzedChange> AnalyzeUpdate(Scope& outer, const PgQuery__UpdateStmt& st
 Result<AnalyzedChange> AnalyzeDelete(Scope& outer, const PgQuery__DeleteStmt& statement, Reader reader) {
   Scope scope = outer.Nested();
   TUSK_ASSIGN(const ChangedTable table, OpenChangedTable(scope, *statement.relation));
+  const VolatileReads reads(scope, table.relation);
   dialect::Delete removal{.table = table.name, .alias = table.alias};
   TUSK_ASSIGN(removal.with, AnalyzeWith(scope, statement.with_clause));
   scope.ranges = {table.range};
   TUSK_ASSIGN(removal.using_tables, AnalyzeFrom(scope, List(statement.n_using_clause, statement.using_clause)));
   TUSK_ASSIGN(removal.where, AnalyzeFilter(scope, statement.where_clause, "WHERE"));
+  TUSK_TRY(reads.Refuse());
   Scope returning = ScopeOfSeparateClause(scope, removal.with);
   return WithReturning(std::move(returning), table, List(statement.n_returning_list, statement.returning_list), reader,
                        std::move(removal));
@@ -253,8 +278,10 @@ Result<dialect::MergeAction> AnalyzeMergeAction(Scope& scope, const ChangedTable
   TUSK_TRY(FitTargetsToWidth(scope, when.n_values, &targets));
   for (size_t i = 0; i < when.n_values; ++i) {
     TUSK_ASSIGN(Value value, AssignedValue(scope, *when.values[i], *targets.columns[i], targets.overrides_identity));
+    TUSK_TRY(CheckDefaultsIn(scope, table.relation, value.sql));
     action.assignments.push_back({targets.columns[i]->name, std::move(value.sql)});
   }
+  TUSK_TRY(CheckDefaultsIn(scope, table.relation, DefaultsBeside(table.relation, targets)));
   TUSK_TRY(CheckSequenceCallsOfRow(scope, action.assignments, DefaultsBeside(table.relation, targets)));
   return action;
 }
@@ -262,6 +289,7 @@ Result<dialect::MergeAction> AnalyzeMergeAction(Scope& scope, const ChangedTable
 Result<AnalyzedChange> AnalyzeMerge(Scope& outer, const PgQuery__MergeStmt& statement) {
   Scope scope = outer.Nested();
   TUSK_ASSIGN(const ChangedTable table, OpenChangedTable(scope, *statement.relation));
+  const VolatileReads reads(scope, table.relation);
   dialect::Merge merge{.table = table.name, .alias = table.alias};
   TUSK_ASSIGN(merge.with, AnalyzeWith(scope, statement.with_clause));
   const Node* const source = statement.source_relation;
@@ -283,6 +311,8 @@ Result<AnalyzedChange> AnalyzeMerge(Scope& outer, const PgQuery__MergeStmt& stat
     if (!is_matched) scope.ranges.push_back(table.range);
     merge.actions.push_back(std::move(action));
   }
+  TUSK_TRY(reads.Refuse());
+  scope.analysis.changes.back().end_read = scope.analysis.reads.size();
   return AnalyzedChange{{.body = std::move(merge)}};
 }
 

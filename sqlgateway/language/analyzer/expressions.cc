@@ -182,6 +182,9 @@ Value NumberValue(std::string_view text) {
 
 Result<Value> AnalyzeValue(Scope& scope, const Node& node, Use use) {
   if (static_cast<size_t>(scope.analysis.depth) >= dialect::kMaxNesting) return TooComplex(scope);
+  if (scope.computed_earlier) {
+    if (std::optional<Value> earlier = scope.computed_earlier(node)) return std::move(*earlier);
+  }
   const size_t first_use = scope.uses ? scope.uses->columns.size() : 0;
   ++scope.analysis.depth;
   Result<Value> value = ValueOfNode(scope, node, use);

@@ -13,6 +13,7 @@
 #include "sqlgateway/language/analyzer/padding.h"
 #include "sqlgateway/language/analyzer/queries.h"
 #include "sqlgateway/language/analyzer/templates.h"
+#include "sqlgateway/language/analyzer/visible_changes.h"
 #include "sqlgateway/language/dialect/limits.h"
 #include "sqlgateway/language/dialect/parse.h"
 #include "sqlgateway/language/dialect/source.h"
@@ -52,19 +53,13 @@ Result<FromSource> AnalyzeNamedSource(Scope& scope, const PgQuery__RangeVar& tab
     if (table.alias == nullptr) alias = AliasOfPath(name.name);
   }
   Result<Relation> relation = scope.analysis.catalog.FindRelation(name);
-  const Analysis& analysis = scope.analysis;
-  if (relation.ok() && relation->oid != 0 && relation->oid == analysis.changed_table && !analysis.volatile_function.empty()) {
-    Warn(scope,
-         "function " + analysis.volatile_function + " does not see row by row what this statement changes in \"" + name.name +
-             "\"",
-         "Use a sequence or row_number() to number rows. If the function need not see the changes, declare it STABLE.");
-  }
   if (!relation.ok()) {
     SqlError error = FromStatus(relation.status());
     if (error.code == sqlstate::kUndefinedTable && scope.analysis.source != nullptr)
       error.position = scope.analysis.source->PositionOf(table.location);
     return error.position > 0 ? ToStatus(error) : relation.status();
   }
+  NoteReads(scope.analysis, *relation);
   if (!table.inh && relation->has_partitions) relation->sql = "(SELECT * FROM " + relation->sql + " LIMIT 0)";
   FromSource source = SourceOfRelation(scope, *relation, alias, sample);
   if (table.alias == nullptr) source.range.schema = relation->schema;

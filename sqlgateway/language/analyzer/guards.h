@@ -1,5 +1,5 @@
 // PostgreSQL runs a subquery in a branch of CASE or COALESCE only for the rows that take that branch. The engine turns it into a
-// join over all rows, where it may fail. So it is put into another subquery, whose WHERE leaves out the other rows.
+// join over all rows, where it may fail. So the conditions of the branch are repeated around the parts that may fail.
 //
 // Thread: that of the analysis.
 #pragma once
@@ -26,7 +26,16 @@ class Guard {
   const size_t size_before_;
 };
 
-// Returns a value whose subqueries run only for the rows that reach the current expression of `scope`.
+// Whether the text means the same within a subquery of `scope`.
+bool CanMoveIntoSubquery(const Scope& scope, const std::string& sql);
+
+// Whether Guarded leaves out all rows that do not reach the current expression of `scope`.
+bool GuardsAllRows(const Scope& scope);
+// Puts the value into a subquery whose WHERE leaves out such rows, so that its correlated subqueries do not run for them.
 Value Guarded(const Scope& scope, Value value);
+// These return a value that is NULL for such rows, and is not computed for them. The first takes the left side of IN, ANY or
+// ALL, and the second an item of a subquery's select list.
+Value GuardedOperand(const Scope& scope, Value value);
+Value GuardedTarget(const Scope& scope, Value value);
 
 }  // namespace tusk::sql::analyzer

@@ -168,7 +168,8 @@ Result<Select> AnalyzePlainSelect(Scope& scope, const PgQuery__SelectStmt& selec
   query.tail = (from.empty() ? "" : " FROM " + from) + (where.empty() ? "" : " WHERE " + where) +
                (grouping.items.empty() ? "" : " GROUP BY " + text::Join(grouping.items)) +
                (having.empty() ? "" : " HAVING " + having) + (qualify.empty() ? "" : " QUALIFY " + qualify);
-  if (std::optional<Select> outer = WithLateTargets(scope, query, movable, ordering, grouping.items)) return std::move(*outer);
+  TUSK_ASSIGN(std::optional<Select> outer, WithLateTargets(scope, query, movable, ordering, grouping.items));
+  if (outer) return std::move(*outer);
   query.tail += ordering.sql;
   return query;
 }

@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <deque>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -22,6 +23,13 @@ using dialect::List;
 using dialect::Node;
 using dialect::Nodes;
 
+// An INSERT, UPDATE, DELETE or MERGE. See visible_changes.h.
+struct ChangeOfTable {
+  std::vector<TableRead> tables{};
+  // The part of Analysis::reads that its clauses before RETURNING have added.
+  size_t first_read = 0, end_read = 0;
+};
+
 struct Analysis {
   Catalog& catalog;
   // The text in which locations count. It is null within the body of a function or a domain's check.
@@ -36,8 +44,9 @@ struct Analysis {
   std::vector<dialect::Name> locked_tables{};
   // The INTO clause of the statement itself. No other query may have one.
   const PgQuery__IntoClause* into = nullptr;
-  // The oid of the table in which the statement may change several rows, or 0, and the volatile function that is being inlined.
-  uint32_t changed_table = 0;
+  std::vector<TableRead> reads{};
+  std::vector<ChangeOfTable> changes{};
+  // The volatile function that is being inlined.
   std::string volatile_function{};
   // Where the statement may give other values than in PostgreSQL.
   std::vector<SqlError> warnings{};
@@ -127,9 +136,11 @@ struct Scope {
   bool sees_groups = false;
   // Whether GROUP BY ALL needs `has_aggregate` to cover the engine's own aggregates.
   bool groups_by_all = false;
-  // The current expression is not evaluated for a row that meets one of these. One that cannot be repeated is empty. See guards.h.
+  // The current expression is not evaluated for a row that meets one of these. See guards.h.
   std::vector<std::string> skip_conditions{};
   SetCalls sets{};
+  // If it is set and returns a value, an inner query has computed the expression already. See late_targets.h.
+  std::function<std::optional<Value>(const Node& expression)> computed_earlier{};
 
   Scope Nested() { return {analysis, this}; }
   Scope* VisibleParent() const { return arguments != nullptr ? nullptr : parent; }

@@ -134,6 +134,11 @@ void AddArrayFunctions(duckdb::DatabaseInstance& database) {
   functions.Add("tusk_array_to_string", {any, text, text, text}, text, JoinElements, one_array);
   functions.AddStrict("tusk_first_subscript", {text}, integer,
                       [](std::string_view type) -> int32_t { return type == "int2vector" || type == "oidvector" ? 0 : 1; });
+  // Unlike error(), this is not volatile, so a query that calls it within a lambda can run as a job.
+  functions.AddStrict("tusk_is_only_row", {LogicalType::BIGINT}, LogicalType::BOOLEAN, [](int64_t rows) -> bool {
+    if (rows > 1) Raise(sqlstate::kCardinality, "more than one row returned by a subquery used as an expression");
+    return rows == 1;
+  });
 }
 
 }  // namespace tusk::sql::engine

@@ -214,6 +214,8 @@ class StatementCatalog final : public analyzer::Catalog {
     const tables::Metadata& metadata = table.snapshot->metadata;
     analyzer::Relation relation{
         .schema = table.relation.schema, .oid = table.relation.oid, .has_partitions = !AttachedPartitionsOf(metadata).empty()};
+    relation.tables.push_back({{table.relation.schema, table.relation.name}});
+    for (const AttachedPartition& partition : AttachedPartitionsOf(metadata)) relation.tables.push_back({partition.table});
     for (const tables::Field& field : metadata.fields) {
       TUSK_ASSIGN(types::Type type, TypeOfField(field));
       relation.columns.push_back(
@@ -228,6 +230,7 @@ class StatementCatalog final : public analyzer::Catalog {
 
   static Result<analyzer::Relation> ForeignTable(const catalog::Relation& table) {
     analyzer::Relation relation{.schema = table.schema, .oid = table.oid};
+    relation.tables.push_back({{table.schema, table.name}});
     for (const catalog::DefinedColumn& column : table.definition->columns)
       relation.columns.push_back({column.name, TypeOfDefinedColumn(*table.definition, column)});
     return relation;
