@@ -115,6 +115,12 @@ Result<Value> ApplyOverload(Scope& scope, const Overload& overload, std::string_
   }
   TUSK_TRY(CheckStrictCall(scope, signature, name, arguments, location));
   TUSK_TRY(CoerceArguments(scope, overload, &arguments));
+  // The engine would not find the sort key among the arguments, since it gets the value as text.
+  if (name == "string_agg" && clauses.distinct && !clauses.order.empty() &&
+      signature.parameters[0].polymorphism != Polymorphism::kNone) {
+    return Unsupported(scope, "string_agg with DISTINCT and ORDER BY takes only strings", location,
+                       "Cast the value to text, in the argument and in ORDER BY.");
+  }
   arguments = InParameterOrder(overload, std::move(arguments));
   const types::Type type = ResultTypeOf(overload, arguments, record);
   if (type.Is(types::oid::kRecord) && type.fields.empty())

@@ -145,11 +145,11 @@ function to_timestamp(float8) -> timestamptz = tusk_to_timestamp($1)
 function make_date(year int4, month int4, day int4) -> date = tusk_make_date($1, $2, $3)
 function make_time(hour int4, min int4, sec float8) -> time = tusk_make_time($1, $2, $3)
 function make_timestamp(year int4, month int4, mday int4, hour int4, min int4, sec float8) -> timestamp =
-  tusk_time_add(tusk_make_date($1, $2, $3), tusk_make_time($4, $5, $6))
+  tusk_make_timestamp($*)
 function make_timestamptz(year int4, month int4, mday int4, hour int4, min int4, sec float8) -> timestamptz =
-  tusk_timestamptz(tusk_time_add(tusk_make_date($1, $2, $3), tusk_make_time($4, $5, $6)))
+  tusk_timestamptz(tusk_make_timestamp($*))
 function make_timestamptz(year int4, month int4, mday int4, hour int4, min int4, sec float8, timezone text) -> timestamptz =
-  tusk_timestamptz(tusk_time_add(tusk_make_date($1, $2, $3), tusk_make_time($4, $5, $6)), $7)
+  tusk_make_timestamptz($*)
 function make_interval(years int4 default 0, months int4 default 0, weeks int4 default 0, days int4 default 0,
   hours int4 default 0, mins int4 default 0, secs float8 default 0) -> interval = tusk_make_interval(
   CAST($1 AS BIGINT) * 12 + $2, CAST($3 AS BIGINT) * 7 + $4, CAST($5 AS BIGINT) * 60 + $6, CAST($7 AS DOUBLE))

@@ -167,8 +167,13 @@ void AddFields(Registry& add) {
 
 template <class Zone>
 void AddAtTimeZone(Registry& add) {
-  add("tusk_timezone", [](Call& call, Zone zone, Timestamp value) { return times::ToTimestampTz(value, call.Zone(zone)); });
-  add("tusk_timezone", [](Call& call, Zone zone, TimestampTz value) { return times::ToTimestamp(value, call.Zone(zone)); });
+  // As in PostgreSQL, the zone of an infinite value is not checked.
+  add("tusk_timezone", [](Call& call, Zone zone, Timestamp value) {
+    return times::ToTimestampTz(value, value.finite() ? call.Zone(zone) : call.zone);
+  });
+  add("tusk_timezone", [](Call& call, Zone zone, TimestampTz value) {
+    return times::ToTimestamp(value, value.finite() ? call.Zone(zone) : call.zone);
+  });
   add("tusk_timezone",
       [](Call& call, Zone zone, TimeTz value, TimestampTz now) { return times::ToTimeTz(value, call.Zone(zone), now); });
 }
@@ -210,6 +215,12 @@ void AddOverlaps(ScalarFunctions functions) {
                 {.sees_nulls = true});
 }
 
+Result<Timestamp> TimestampOfFields(int32_t year, int32_t month, int32_t day, int32_t hour, int32_t minute, double seconds) {
+  TUSK_ASSIGN(const Date date, times::MakeDate(year, month, day));
+  TUSK_ASSIGN(const Time time, times::MakeTime(hour, minute, seconds));
+  return times::Add(date, time);
+}
+
 void AddConversions(Registry& add) {
   add("tusk_date", [](Call& call, TimestampTz value) { return times::ToDate(value, call.zone); });
   add("tusk_timestamp", [](Call& call, TimestampTz value) { return times::ToTimestamp(value, call.zone); });
@@ -225,9 +236,19 @@ void AddConversions(Registry& add) {
   add("tusk_make_date", [](Call&, int32_t year, int32_t month, int32_t day) { return times::MakeDate(year, month, day); });
   add("tusk_make_time",
       [](Call&, int32_t hour, int32_t minute, double seconds) { return times::MakeTime(hour, minute, seconds); });
+  // Each takes all fields at once, so that one NULL keeps the others from being checked.
+  add("tusk_make_timestamp", [](Call&, int32_t year, int32_t month, int32_t day, int32_t hour, int32_t minute, double seconds) {
+    return TimestampOfFields(year, month, day, hour, minute, seconds);
+  });
+  add("tusk_make_timestamptz",
+      [](Call&, int32_t year, int32_t month, int32_t day, int32_t hour, int32_t minute, double seconds, string_view zone) {
+        const Timestamp local = ValueOrRaise(TimestampOfFields(year, month, day, hour, minute, seconds));
+        return times::ToTimestampTz(local, ValueOrRaise(times::ZoneOrOffsetNamed(zone)));
+      });
   add("tusk_make_interval", [](Call&, int64_t months, int64_t days, int64_t minutes, double seconds) {
     return times::MakeInterval(months, days, minutes, seconds);
   });
+  // Defaults and checks that earlier releases have stored may call this.
   add("tusk_timestamptz", [](Call&, Timestamp value, string_view zone) {
     return times::ToTimestampTz(value, ValueOrRaise(times::ZoneOrOffsetNamed(zone)));
   });

@@ -22,6 +22,7 @@ HAS_EFFECTS = re.compile(r"pg_(sleep\w*|cancel_backend|terminate_backend|\w*advi
 NEEDS_CONTEXT = re.compile(r"jsonb?_(to|populate)_record(set)?|(next|curr|set)val")
 # Tusk refuses these calls with this SQLSTATE, although PostgreSQL answers.
 STRICTER = [
+    (r"age", "22008"),  # A value is infinite, for which PostgreSQL 15 returns an interval that has overflowed.
     (r"array_fill", "0A000"),  # The number of dimensions is not that of the type, or a lower bound is not 1.
     (r"date_trunc|date_part|extract", "22023"),  # The unit is unknown, and the value is infinite.
     (r"jsonb?_object_agg", "42601"),  # It has both DISTINCT and ORDER BY.
