@@ -9,6 +9,7 @@
 #include "sqlgateway/api/field_fit.h"
 #include "sqlgateway/execution/engine/formats/text_table.h"
 #include "sqlgateway/execution/jobs/batch_plan.h"
+#include "sqlgateway/storage/tables/added_columns.h"
 #include "sqlgateway/storage/tables/path_text.h"
 
 namespace tusk::sql {
@@ -159,8 +160,10 @@ Result<std::vector<mr::InputSplit>> PlanTable(warehouse::Warehouse& warehouse, c
       snapshot->files.push_back(table.snapshot->files[piece.file]);
     }
     const uint64_t first = share.front().first_row, rows = share.front().rows;
-    const std::string range =
-        rows == 0 ? "" : " WHERE file_row_number BETWEEN " + std::to_string(first) + " AND " + std::to_string(first + rows - 1);
+    const std::string range = rows == 0
+                                  ? ""
+                                  : FormatSql(" WHERE {} BETWEEN {} AND {}",
+                                              SqlName(tables::PlaceColumnsOf(snapshot->metadata).row), first, first + rows - 1);
     plan.fragments.push_back({.sql = "SELECT " + list + " FROM share" + range});
     plan.tables.emplace(number, engine::TableData{std::move(snapshot), table.relation.folder, rows > 0});
   }

@@ -84,7 +84,7 @@ Status ReplaceRows(warehouse::Context& context, const warehouse::Target& table, 
 
 Status ExchangeRows(warehouse::Context& context, const warehouse::Target& table, const std::string& places,
                     const std::string& select, const warehouse::WriteRunner& runner) {
-  const std::string file(warehouse::kOldFileColumn), row(warehouse::kOldRowColumn), kind(warehouse::kKindColumn);
+  const auto [file, row, kind] = warehouse::ChangeColumnsOf(table);
   std::string nulls;
   for (const tables::Field& field : table.snapshot->metadata.fields)
     nulls += FormatSql(", CAST(NULL AS {}) AS {}", RawSql(warehouse::LosslessType(field)), SqlName(field.name));

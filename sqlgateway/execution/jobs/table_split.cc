@@ -13,6 +13,7 @@
 #include "common/text/sql_quoting.h"
 #include "sqlgateway/execution/engine/formats/text_table.h"
 #include "sqlgateway/execution/jobs/key_ranges.h"
+#include "sqlgateway/storage/tables/added_columns.h"
 #include "sqlgateway/storage/tables/file_stats.h"
 #include "sqlgateway/storage/tables/row_count.h"
 
@@ -127,7 +128,9 @@ engine::TableData WithFiles(engine::TableData table, Files files) {
 std::vector<TableSplit> SplitBySize(const engine::TableData& table, uint32_t tasks) {
   if (engine::IsTextTable(table.snapshot->metadata)) return ByteRanges(table, tasks);
   const Files& files = table.snapshot->files;
-  if (files.empty() || tasks <= files.size()) return WholeFiles(files, tasks);
+  // A condition on the row number would read the table's own column of that name.
+  const bool hides_row_number = !tables::UnusedSuffix(table.snapshot->metadata, {tables::PlaceColumns().row}).empty();
+  if (files.empty() || tasks <= files.size() || hides_row_number) return WholeFiles(files, tasks);
   const std::vector<uint32_t> parts = PartsOf(files, tasks);
   std::vector<TableSplit> splits;
   for (size_t file = 0; file < files.size(); ++file) {

@@ -4,40 +4,29 @@
 #include <cstdlib>
 
 #include "common/base/try.h"
-#include "common/text/ascii.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/files/data_files.h"
 #include "sqlgateway/execution/warehouse/properties/field_properties.h"
 #include "sqlgateway/server/worker/operations/foreign_keys.h"
 #include "sqlgateway/server/worker/run_query.h"
 #include "sqlgateway/server/worker/staged_changes.h"
+#include "sqlgateway/storage/tables/added_columns.h"
 
 namespace tusk::sql::worker {
 namespace {
 
 std::string GatheredTable(size_t number) { return "temp.main.tusk_gathered_" + std::to_string(number); }
 
-Status RefuseInternalName(const warehouse::Target& target, const tables::Field& field) {
-  return Refuse(sqlstate::kNotSupported,
-                "cannot change rows of \"" + target.relation.name + "\", because the name of its column \"" + field.name +
-                    "\" is used internally",
-                "Rename the column with ALTER TABLE ... RENAME COLUMN.");
-}
-
-// The changed rows have these columns beside those of the table.
-Status CheckNamesOfChangedColumns(const warehouse::Target& target) {
-  for (const tables::Field& field : target.snapshot->metadata.fields) {
-    for (const std::string_view internal : {kFile, kRow, kKind}) {
-      if (text::EqualsIgnoreCase(field.name, internal)) return RefuseInternalName(target, field);
-    }
-  }
-  return OkStatus();
+// Returns a query for the changes that have an effect.
+std::string QueryOfChanges(const warehouse::Target& target) {
+  return FormatSql("SELECT * FROM {} WHERE {} <> 'n'", RawSql(std::string(kChanges)),
+                   SqlName(warehouse::ChangeColumnsOf(target).kind));
 }
 
 // Answers how many rows these are.
 Result<uint64_t> Gather(Work& work, const warehouse::Target& target, const char* operation, bool depends_on_all_rows) {
-  const std::string changes(kChanges), file(kFile), row(kRow),
-      rows = "SELECT * FROM " + changes + " WHERE " + std::string(kKind) + " <> 'n'";
+  const warehouse::ChangeColumns change = warehouse::ChangeColumnsOf(target);
+  const std::string changes(kChanges), file = change.file, row = change.row, rows = QueryOfChanges(target);
   auto& tables = work.gathered->tables;
   const auto same = [&](const PendingChanges::OfTable& one) { return one.target.relation.folder == target.relation.folder; };
   const auto found = std::find_if(tables.begin(), tables.end(), same);
@@ -61,9 +50,10 @@ Result<uint64_t> CarryOutChanges(Work& work, const warehouse::Target& target, co
   return count;
 }
 
-Status RefuseRepeatedRows(Work& work, const std::string& rows, bool may_run_as_job) {
-  const std::string query = "SELECT 1 FROM " + rows + " WHERE " + std::string(kKind) + " IN ('u', 'd') GROUP BY " +
-                            std::string(kFile) + ", " + std::string(kRow) + " HAVING count(*) > 1 LIMIT 1";
+Status RefuseRepeatedRows(Work& work, const warehouse::Target& target, const std::string& rows, bool may_run_as_job) {
+  const warehouse::ChangeColumns change = warehouse::ChangeColumnsOf(target);
+  const std::string query = FormatSql("SELECT 1 FROM {} WHERE {} IN ('u', 'd') GROUP BY {}, {} HAVING count(*) > 1 LIMIT 1",
+                                      RawSql(rows), SqlName(change.kind), SqlName(change.file), SqlName(change.row));
   std::unique_ptr<engine::Rows> repeated;
   if (may_run_as_job) {
     TUSK_ASSIGN(Running running, RunQuery(work, query));
@@ -81,14 +71,22 @@ Result<uint64_t> ChangeRowsInJobs(Work& work, const warehouse::Target& target, c
                                   const RowChangeOptions& options) {
   StagedChanges staged(work);
   TUSK_ASSIGN(const std::string rows, staged.Stage(target, select));
-  if (options.may_repeat_rows) TUSK_TRY(RefuseRepeatedRows(work, rows, true));
+  if (options.may_repeat_rows) TUSK_TRY(RefuseRepeatedRows(work, target, rows, true));
   return CarryOutChanges(work, target, {rows, options.operation, options.depends_on_all_rows, ClusterRunner(work)});
 }
 
 }  // namespace
 
-std::string PlaceOf(const std::string& alias) {
-  return alias + ".tusk_file AS " + std::string(kFile) + ", " + alias + ".file_row_number AS " + std::string(kRow);
+std::string RowIdentityOf(const warehouse::Target& target, const std::string& alias) {
+  const tables::PlaceColumns place = tables::PlaceColumnsOf(target.snapshot->metadata);
+  return FormatSql("{}.{}, {}.{}", RawSql(alias), SqlName(place.file), RawSql(alias), SqlName(place.row));
+}
+
+std::string PlaceOf(const warehouse::Target& target, const std::string& alias) {
+  const tables::PlaceColumns place = tables::PlaceColumnsOf(target.snapshot->metadata);
+  const warehouse::ChangeColumns change = warehouse::ChangeColumnsOf(target);
+  return FormatSql("{}.{} AS {}, {}.{} AS {}", RawSql(alias), SqlName(place.file), SqlName(change.file), RawSql(alias),
+                   SqlName(place.row), SqlName(change.row));
 }
 
 std::string AsColumn(const tables::Field& field, const std::string& value) {
@@ -96,23 +94,20 @@ std::string AsColumn(const tables::Field& field, const std::string& value) {
 }
 
 Result<uint64_t> ApplyChanges(Work& work, const warehouse::Target& target, const char* operation, bool depends_on_all_rows) {
-  TUSK_TRY(CheckNamesOfChangedColumns(target));
   if (work.gathered != nullptr) return Gather(work, target, operation, depends_on_all_rows);
-  const std::string rows = "(SELECT * FROM " + std::string(kChanges) + " WHERE " + std::string(kKind) + " <> 'n')";
+  const std::string rows = FormatSql("({})", RawSql(QueryOfChanges(target)));
   return CarryOutChanges(work, target, {rows, operation, depends_on_all_rows});
 }
 
 Result<uint64_t> ChangeRows(Work& work, const warehouse::Target& target, const std::string& select,
                             const RowChangeOptions& options) {
-  if (const auto* field = warehouse::ColumnHidingRowPlaces(target.snapshot->metadata)) return RefuseInternalName(target, *field);
-  TUSK_TRY(CheckNamesOfChangedColumns(target));
   const bool may_use_jobs = work.stages != nullptr && work.gathered == nullptr && !options.needs_this_worker;
   // The engine learns the sizes of the tables when it binds the query. An error is reported when the query runs.
   if (may_use_jobs && work.engine.Describe(select).ok() && ChooseExecutionMode(work, select) == ExecutionMode::kStages)
     return ChangeRowsInJobs(work, target, select, options);
   const Status found = warehouse::ReadAllRows(work, "CREATE OR REPLACE TEMP TABLE tusk_changes AS " + select).status();
   if (!found.ok()) return may_use_jobs && MayRetryAsStages(work, found) ? ChangeRowsInJobs(work, target, select, options) : found;
-  if (options.may_repeat_rows) TUSK_TRY(RefuseRepeatedRows(work, std::string(kChanges), false));
+  if (options.may_repeat_rows) TUSK_TRY(RefuseRepeatedRows(work, target, std::string(kChanges), false));
   return ApplyChanges(work, target, options.operation, options.depends_on_all_rows);
 }
 
@@ -131,12 +126,13 @@ Status KeepForSteps(Work& work, const std::string& query) {
   return warehouse::ReadAllRows(work, "CREATE OR REPLACE TEMP TABLE " + work.step->rows + " AS " + rows).status();
 }
 
-Result<Outcome> Returning(Work& work, const std::string& list, const std::string& alias, const char* tag, uint64_t count) {
+Result<Outcome> Returning(Work& work, const warehouse::Target& target, const std::string& list, const std::string& alias,
+                          const char* tag, uint64_t count) {
   Outcome outcome{tag, nullptr, true, count};
   if (list.empty()) return outcome;
   // "*" means the table's columns, not the place of the old row.
-  const std::string rows = "(SELECT * EXCLUDE (" + std::string(kFile) + ", " + std::string(kRow) + ", " + std::string(kKind) +
-                           ") FROM " + std::string(kChanges) + " WHERE " + std::string(kKind) + " <> 'n')";
+  const std::string rows = FormatSql("(SELECT {} FROM ({}))", RawSql(warehouse::ColumnList(target.snapshot->metadata)),
+                                     RawSql(QueryOfChanges(target)));
   const std::string query = FormatSql("SELECT {} FROM {} AS {}", RawSql(list), RawSql(rows), SqlName(alias));
   if (work.step != nullptr && !work.step->rows.empty()) {
     TUSK_TRY(KeepForSteps(work, query));

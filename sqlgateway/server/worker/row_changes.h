@@ -1,7 +1,7 @@
 // Finds the rows that UPDATE, DELETE and MERGE change, and has warehouse/rows/changed_rows.h store them.
 //
-// The changes are first gathered in the engine's temporary table `changes` or, by a job, in files. They have the place of the old
-// row (kFile and kRow, which are NULL if there was none), kKind, and the table's columns as they will be.
+// The changes are first gathered in the engine's temporary table `changes` or, by a job, in files. They have the
+// warehouse::ChangeColumns, and the table's columns as they will be.
 // Thread: one.
 #pragma once
 
@@ -15,13 +15,14 @@
 
 namespace tusk::sql::worker {
 
-inline constexpr std::string_view kChanges = "temp.main.tusk_changes", kFile = warehouse::kOldFileColumn,
-                                  kRow = warehouse::kOldRowColumn, kKind = warehouse::kKindColumn;
+inline constexpr std::string_view kChanges = "temp.main.tusk_changes";
 inline constexpr std::string_view kExcluded = "temp.main.tusk_excluded";  // the new rows of INSERT ... ON CONFLICT
 inline constexpr char kUpdated = 'u', kDeleted = 'd', kInserted = 'i', kKept = 'n';
 
-// "alias.tusk_file AS ..., alias.file_row_number AS ...".
-std::string PlaceOf(const std::string& alias);
+// Returns the list of the two columns that identify a row of the table under this alias.
+std::string RowIdentityOf(const warehouse::Target& target, const std::string& alias);
+// The same under the names that they have in `changes`.
+std::string PlaceOf(const warehouse::Target& target, const std::string& alias);
 
 // The value in the type that users see of the column, under the column's name.
 std::string AsColumn(const tables::Field& field, const std::string& value);
@@ -56,7 +57,8 @@ Result<uint64_t> ChangeRows(Work& work, const warehouse::Target& target, const s
 Result<uint64_t> MergeInto(Work& work, const warehouse::Target& target, const dialect::Merge& merge,
                            bool depends_on_all_rows = false);
 // RETURNING, over `changes`; afterwards the table is not needed.
-Result<Outcome> Returning(Work& work, const std::string& list, const std::string& alias, const char* tag, uint64_t count);
+Result<Outcome> Returning(Work& work, const warehouse::Target& target, const std::string& list, const std::string& alias,
+                          const char* tag, uint64_t count);
 
 // The rows of the query become the table that later steps read, see dialect::Steps.
 Status KeepForSteps(Work& work, const std::string& query);

@@ -21,7 +21,8 @@ StagedChanges::~StagedChanges() { (void)work_.catalog.files().Delete(directory_,
 Result<std::string> StagedChanges::Stage(const warehouse::Target& target, const std::string& select) {
   // The files form a table without a log, whose columns have the stored types of the target's.
   auto staged = std::make_shared<tables::Snapshot>();
-  staged->metadata.fields = {{std::string(kFile), "string"}, {std::string(kRow), "long"}, {std::string(kKind), "string"}};
+  const warehouse::ChangeColumns change = warehouse::ChangeColumnsOf(target);
+  staged->metadata.fields = {{change.file, "string"}, {change.row, "long"}, {change.kind, "string"}};
   std::string stored = warehouse::ColumnList(staged->metadata), shown = stored;
   for (const tables::Field& field : target.snapshot->metadata.fields) {
     const Sql column = SqlName(field.name);
@@ -33,7 +34,7 @@ Result<std::string> StagedChanges::Stage(const warehouse::Target& target, const 
   // The fields of structs keep the names that users see, too.
   tables::ForgetColumnMapping(&staged->metadata);
   TUSK_TRY(work_.catalog.files().Mkdirs(directory_, false, dfs::NewMode{0700, 0700}));
-  const std::string query = "SELECT " + stored + " FROM (" + select + ") AS changes WHERE " + std::string(kKind) + " <> 'n'";
+  const std::string query = "SELECT " + stored + " FROM (" + select + ") AS changes WHERE " + change.kind + " <> 'n'";
   TUSK_ASSIGN(warehouse::Written written, warehouse::WriteDataFiles(work_, {{"", "", 1, "", 0700, directory_}, staged}, query,
                                                                     warehouse::kLoadOptions, ClusterRunner(work_)));
   staged->files = std::move(written.files);

@@ -2,6 +2,7 @@ tusk_library(sqlgateway_tables
   SOURCES
     action_read.cc
     action_write.cc
+    added_columns.cc
     checkpoint.cc
     checks.cc
     column_mapping.cc

@@ -20,6 +20,7 @@
 #include "sqlgateway/execution/engine/scans/file_index.h"
 #include "sqlgateway/execution/engine/scans/file_scan.h"
 #include "sqlgateway/execution/engine/types.h"
+#include "sqlgateway/storage/tables/added_columns.h"
 #include "sqlgateway/storage/tables/path_text.h"
 #include "sqlgateway/storage/tables/row_count.h"
 
@@ -142,10 +143,20 @@ class TableReader final : public duckdb::MultiFileReader {
     options.hive_partitioning = false;
     if (table_.row_places) {
       options.filename = true;
-      options.filename_column = kFileColumn;
+      options.filename_column = tables::PlaceColumnsOf(table_.snapshot->metadata).file;
       options.file_row_number = true;
     }
     return true;
+  }
+
+  // DuckDB has a fixed name for the row number, and refuses a column of that name. So it is not shown the names of the table.
+  void BindOptions(MultiFileOptions& options, MultiFileList& files, duckdb::vector<LogicalType>& types,
+                   duckdb::vector<Identifier>& names, duckdb::MultiFileReaderBindData& bind) override {
+    if (!table_.row_places) return MultiFileReader::BindOptions(options, files, types, names, bind);
+    duckdb::vector<Identifier> unnamed(names.size());
+    MultiFileReader::BindOptions(options, files, types, unnamed, bind);
+    names.insert(names.end(), unnamed.begin() + static_cast<std::ptrdiff_t>(names.size()), unnamed.end());
+    names[bind.file_row_number_idx.GetIndex()] = Identifier(tables::PlaceColumnsOf(table_.snapshot->metadata).row);
   }
 
   void FinalizeBind(duckdb::MultiFileReaderData& reader, const MultiFileOptions& options,

@@ -13,10 +13,6 @@
 
 namespace tusk::sql::engine {
 
-// The columns that TableData::row_places adds.
-inline constexpr const char* kFileColumn = "tusk_file";
-inline constexpr const char* kRowColumn = "file_row_number";
-
 // `scan` is DuckDB's parquet_scan; the result is the table function tusk_scan(NUMBER), whose tables `find` has.
 // `with_statistics` lets the planner use column_statistics.h.
 using TableByNumber = std::function<const TableData&(uint64_t number)>;

@@ -251,7 +251,7 @@ engine::TableData PartOfTable(const Target& target, std::vector<tables::DataFile
   auto part = std::make_shared<tables::Snapshot>();
   part->metadata = target.snapshot->metadata;
   part->files = std::move(files);
-  return {std::move(part), target.relation.folder, ColumnHidingRowPlaces(target.snapshot->metadata) == nullptr};
+  return {std::move(part), target.relation.folder, true};
 }
 
 }  // namespace

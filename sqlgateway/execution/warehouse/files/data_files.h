@@ -11,7 +11,7 @@
 
 namespace tusk::sql::warehouse {
 
-// Returns the table's column that is named tusk_file or file_row_number, or null. Such a table is read without those two.
+// Returns the table's column that is named tusk_file or file_row_number, or null. Such a table has other tables::PlaceColumns.
 const tables::Field* ColumnHidingRowPlaces(const tables::Metadata& metadata);
 // Returns a FROM item with the rows of these files. Its columns have the stored types, except that numerics have their scales
 // (numeric_scales.h). They are followed by tusk_file and file_row_number.

@@ -62,8 +62,9 @@ std::string QueryOfOldRows(const Target& target, const std::vector<tables::DataF
   std::string values;
   for (size_t i = 0; i < files.size(); ++i)
     values += (i == 0 ? "" : ", ") + FormatSql("({}, {})", i, SqlString(UrlOfFile(target, files[i])));
-  return "SELECT kept.number, changes." + std::string(kOldRowColumn) + " FROM " + changed_rows + " AS changes JOIN (VALUES " +
-         values + ") AS kept(number, url) ON kept.url = changes." + std::string(kOldFileColumn) + " ORDER BY 1, 2";
+  const ChangeColumns change = ChangeColumnsOf(target);
+  return "SELECT kept.number, changes." + change.row + " FROM " + changed_rows + " AS changes JOIN (VALUES " + values +
+         ") AS kept(number, url) ON kept.url = changes." + change.file + " ORDER BY 1, 2";
 }
 
 }  // namespace

@@ -11,6 +11,7 @@
 #include "common/text/hex.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/properties/field_properties.h"
+#include "sqlgateway/storage/tables/added_columns.h"
 #include "sqlgateway/storage/tables/schema_text.h"
 
 namespace tusk::sql::warehouse {
@@ -118,7 +119,8 @@ engine::Found ReadWithScales(engine::TableData data, const std::function<std::st
     columns.back() = FormatSql("{} AS {}", ScaledNumerics(ArrayDimensionsOf(field), column, SqlName(codes.back().name)), column);
   }
   if (codes.empty()) return data;
-  if (data.row_places) columns.emplace_back("tusk_file, file_row_number");
+  const tables::PlaceColumns place = tables::PlaceColumnsOf(data.snapshot->metadata);
+  if (data.row_places) columns.insert(columns.end(), {place.file, place.row});
   const std::shared_ptr<tables::Snapshot> files = CopyWithoutScales(*data.snapshot);
   files->metadata.fields.insert(files->metadata.fields.end(), codes.begin(), codes.end());
   data.snapshot = files;

@@ -13,6 +13,7 @@
 #include "sqlgateway/execution/warehouse/files/deletion_vectors.h"
 #include "sqlgateway/execution/warehouse/properties/numeric_scales.h"
 #include "sqlgateway/execution/warehouse/properties/table_properties.h"
+#include "sqlgateway/storage/tables/added_columns.h"
 #include "sqlgateway/storage/tables/commit_text.h"
 #include "sqlgateway/storage/tables/file_stats.h"
 #include "sqlgateway/storage/tables/protocol_rules.h"
@@ -85,8 +86,7 @@ class ChangeWriter {
 
   std::string JoinWithChanges(const std::vector<tables::DataFile>& files, const std::string& join) const {
     return StoredRows(context_, target_, files) + " AS old " + join + " (SELECT " + file_ + ", " + row_ + ", " + kind_ +
-           " FROM " + changes_.rows + " WHERE " + file_ + " IS NOT NULL) AS new ON old.tusk_file = new." + file_ +
-           " AND old.file_row_number = new." + row_;
+           " FROM " + changes_.rows + " WHERE " + file_ + " IS NOT NULL) AS new ON " + IsChangeOfOldRow(target_);
   }
 
   // `more_columns` begins with a comma.
@@ -146,7 +146,8 @@ class ChangeWriter {
   const Target& target_;
   const tables::Snapshot& table_;
   const ChangedRows& changes_;
-  const std::string columns_, file_{kOldFileColumn}, row_{kOldRowColumn}, kind_{kKindColumn};
+  const std::string columns_, file_ = ChangeColumnsOf(target_).file, row_ = ChangeColumnsOf(target_).row,
+                              kind_ = ChangeColumnsOf(target_).kind;
   bool has_new_rows_ = false;
   // All files that lose rows; those whose remaining rows are written again; and those that get a deletion vector.
   std::vector<tables::DataFile> touched_, rewritten_, kept_;
@@ -159,6 +160,18 @@ bool HaveSameStoredColumns(const tables::Metadata& before, const tables::Metadat
 }
 
 }  // namespace
+
+ChangeColumns ChangeColumnsOf(const Target& target) {
+  const std::string suffix = tables::UnusedSuffix(target.snapshot->metadata, {kOldFileColumn, kOldRowColumn, kKindColumn});
+  return {std::string(kOldFileColumn) + suffix, std::string(kOldRowColumn) + suffix, std::string(kKindColumn) + suffix};
+}
+
+std::string IsChangeOfOldRow(const Target& target) {
+  const tables::PlaceColumns place = tables::PlaceColumnsOf(target.snapshot->metadata);
+  const ChangeColumns change = ChangeColumnsOf(target);
+  return FormatSql("old.{} = new.{} AND old.{} = new.{}", SqlName(place.file), SqlName(change.file), SqlName(place.row),
+                   SqlName(change.row));
+}
 
 Result<uint64_t> StoreChangedRows(Context& context, const Target& target, const ChangedRows& changes) {
   return ChangeWriter(context, target, changes).Store();

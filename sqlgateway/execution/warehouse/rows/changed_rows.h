@@ -16,6 +16,13 @@ namespace tusk::sql::warehouse {
 
 // The file and the number of the old row, which are NULL for an inserted row; and the kind: 'u', 'd' or 'i'.
 inline constexpr std::string_view kOldFileColumn = "tusk_old_file", kOldRowColumn = "tusk_old_row", kKindColumn = "tusk_kind";
+// The names of these columns for one table. They get a suffix if it has a column with one of them, and need no quotes.
+struct ChangeColumns {
+  std::string file, row, kind;
+};
+ChangeColumns ChangeColumnsOf(const Target& target);
+// Returns the condition that joins stored rows, under the alias old, with their changes, under the alias new.
+std::string IsChangeOfOldRow(const Target& target);
 
 struct ChangedRows {
   // A FROM item with the three columns above and the new values of the table's columns. It names no old row twice.

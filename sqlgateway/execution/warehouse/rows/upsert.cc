@@ -11,6 +11,7 @@
 #include "sqlgateway/execution/warehouse/rows/changed_rows.h"
 #include "sqlgateway/execution/warehouse/rows/key_search.h"
 #include "sqlgateway/execution/warehouse/rows/unique_keys.h"
+#include "sqlgateway/storage/tables/added_columns.h"
 
 namespace tusk::sql::warehouse {
 namespace {
@@ -36,15 +37,18 @@ std::string QueryOfUpsertChanges(const Target& target, const std::vector<std::st
   for (const tables::Field& field : target.snapshot->metadata.fields) values += FormatSql(", fresh.{}", SqlName(field.name));
   const std::string latest = "(SELECT " + keys + "max(tusk_position) AS tusk_position FROM " + kUpsertList +
                              " AS r WHERE tusk_change <> 'i' GROUP BY ALL) AS latest ON " + same_key;
+  const tables::PlaceColumns place = tables::PlaceColumnsOf(target.snapshot->metadata);
+  const ChangeColumns change = ChangeColumnsOf(target);
   const std::string old_rows =
-      "SELECT r.tusk_file, r.file_row_number, CASE WHEN row_number() OVER (PARTITION BY latest.tusk_position) = 1 THEN "
+      FormatSql("SELECT r.{} AS tusk_file, r.{} AS file_row_number, ", SqlName(place.file), SqlName(place.row)) +
+      "CASE WHEN row_number() OVER (PARTITION BY latest.tusk_position) = 1 THEN "
       "latest.tusk_position END AS tusk_position FROM " +
       stored + " AS r JOIN " + latest;
   const std::string new_rows = "SELECT r.* FROM " + std::string(kUpsertList) + " AS r LEFT JOIN " + latest +
                                " WHERE r.tusk_change <> 'd' AND (r.tusk_position < latest.tusk_position) IS NOT TRUE";
-  return "SELECT stale.tusk_file AS " + std::string(kOldFileColumn) + ", stale.file_row_number AS " + std::string(kOldRowColumn) +
-         ", CASE WHEN stale.tusk_file IS NULL THEN 'i' WHEN fresh.tusk_position IS NULL THEN 'd' ELSE 'u' END AS " +
-         std::string(kKindColumn) + values + " FROM (" + old_rows + ") AS stale FULL JOIN (" + new_rows +
+  return "SELECT stale.tusk_file AS " + change.file + ", stale.file_row_number AS " + change.row +
+         ", CASE WHEN stale.tusk_file IS NULL THEN 'i' WHEN fresh.tusk_position IS NULL THEN 'd' ELSE 'u' END AS " + change.kind +
+         values + " FROM (" + old_rows + ") AS stale FULL JOIN (" + new_rows +
          ") AS fresh ON stale.tusk_position = fresh.tusk_position";
 }
 

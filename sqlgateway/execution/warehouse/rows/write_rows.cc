@@ -16,6 +16,7 @@
 #include "sqlgateway/execution/warehouse/rows/row_conditions.h"
 #include "sqlgateway/execution/warehouse/sequences.h"
 #include "sqlgateway/execution/warehouse/transactions/read_versions.h"
+#include "sqlgateway/storage/tables/added_columns.h"
 #include "sqlgateway/storage/tables/protocol_rules.h"
 
 namespace tusk::sql::warehouse {
@@ -75,9 +76,8 @@ Result<Target> OpenForWrite(Context& context, const dialect::Name& name, catalog
 }
 
 std::string RowSource(Context& context, const Target& target, const std::vector<tables::DataFile>* files) {
-  const bool has_places = ColumnHidingRowPlaces(target.snapshot->metadata) == nullptr;
   const std::string stored = files != nullptr ? StoredRows(context, target, *files)
-                                              : context.names.Mark({target.snapshot, target.relation.folder, has_places});
+                                              : context.names.Mark({target.snapshot, target.relation.folder, true});
   std::string list;
   for (const tables::Field& field : target.snapshot->metadata.fields) {
     const Sql column = SqlName(field.name);
@@ -85,7 +85,8 @@ std::string RowSource(Context& context, const Target& target, const std::vector<
     list += (list.empty() ? "" : ", ") +
             (shown.empty() ? column.sql() : FormatSql("CAST({} AS {}) AS {}", column, RawSql(shown), column));
   }
-  return "(SELECT " + list + (has_places ? ", tusk_file, file_row_number" : "") + " FROM " + stored + ")";
+  const tables::PlaceColumns place = tables::PlaceColumnsOf(target.snapshot->metadata);
+  return FormatSql("(SELECT {}, {}, {} FROM {})", RawSql(list), SqlName(place.file), SqlName(place.row), RawSql(stored));
 }
 
 Target WithSequences(Target target) {

@@ -55,11 +55,11 @@ Result<Outcome> Run(Work& work, const dialect::Delete& erase) {
   const Sql alias = SqlName(name);
   if (const auto whole = FindWhollyDeletedFiles(work, target, erase, alias)) {
     TUSK_TRY(RemoveWholeFiles(work, target, *whole));
-    return Returning(work, "", name, "DELETE", whole->rows);
+    return Returning(work, target, "", name, "DELETE", whole->rows);
   }
-  std::string list = PlaceOf(alias.sql()) + ", 'd' AS " + std::string(kKind);
+  std::string list = PlaceOf(target, alias.sql()) + ", 'd' AS " + warehouse::ChangeColumnsOf(target).kind;
   if (!erase.using_tables.empty())
-    list = FormatSql("DISTINCT ON ({}.tusk_file, {}.file_row_number) {}", alias, alias, RawSql(list));
+    list = FormatSql("DISTINCT ON ({}) {}", RawSql(RowIdentityOf(target, alias.sql())), RawSql(list));
   // Only RETURNING needs the values of the rows.
   for (const tables::Field& field : target.snapshot->metadata.fields)
     list += ", " + (erase.returning.empty() ? AsColumn(field, "NULL") : FormatSql("{}.{}", alias, SqlName(field.name)));
@@ -69,7 +69,7 @@ Result<Outcome> Run(Work& work, const dialect::Delete& erase) {
   if (!erase.where.empty()) select += " WHERE " + erase.where;
   TUSK_ASSIGN(const uint64_t count,
               ChangeRows(work, target, select, {.operation = "DELETE", .needs_this_worker = !erase.returning.empty()}));
-  return Returning(work, erase.returning, name, "DELETE", count);
+  return Returning(work, target, erase.returning, name, "DELETE", count);
 }
 
 }  // namespace tusk::sql::worker

@@ -111,9 +111,9 @@ std::string QueryOfVanishedKeys(Work& work, const warehouse::Target& target, con
     // As in PostgreSQL, a key has changed even if the new value is equal and only looks different.
     differs += (i == 0 ? "CAST(" : " OR CAST(") + before + " AS VARCHAR) IS DISTINCT FROM CAST(" + after + " AS VARCHAR)";
   }
-  return "SELECT " + list + " FROM " + warehouse::RowSource(work, target) + " AS old JOIN " + changes +
-         " AS new ON old.tusk_file = new." + std::string(kFile) + " AND old.file_row_number = new." + std::string(kRow) +
-         " WHERE new." + std::string(kKind) + (vanished.is_update ? " = 'u' AND (" + differs + ")" : " = 'd'");
+  return "SELECT " + list + " FROM " + warehouse::RowSource(work, target) + " AS old JOIN " + changes + " AS new ON " +
+         warehouse::IsChangeOfOldRow(target) + " WHERE new." + warehouse::ChangeColumnsOf(target).kind +
+         (vanished.is_update ? " = 'u' AND (" + differs + ")" : " = 'd'");
 }
 
 Status ChangeReferringRows(Work& work, const tables::Metadata& referenced, const VanishedKeys& vanished) {

@@ -32,10 +32,10 @@ Status CheckProposedRows(Work& work, const warehouse::Target& target) {
 Status DropRowsWithoutEffect(Work& work, const warehouse::Target& target, const dialect::Merge& merge, const std::string& where) {
   const Sql alias = SqlName(merge.alias);
   const std::string matches = FormatSql(
-      "SELECT excluded.tusk_position, bool_or(({}) IS TRUE) OVER (PARTITION BY {}.tusk_file, {}.file_row_number ORDER BY "
+      "SELECT excluded.tusk_position, bool_or(({}) IS TRUE) OVER (PARTITION BY {} ORDER BY "
       "excluded.tusk_position) AS is_updated FROM {} AS {} JOIN {} ON {}",
-      RawSql(where), alias, alias, RawSql(warehouse::RowSource(work, target)), alias, RawSql(merge.source),
-      RawSql(merge.condition));
+      RawSql(where), RawSql(RowIdentityOf(target, alias.sql())), RawSql(warehouse::RowSource(work, target)), alias,
+      RawSql(merge.source), RawSql(merge.condition));
   return warehouse::ReadAllRows(work, "DELETE FROM " + std::string(kExcluded) +
                                           " WHERE tusk_position IN (SELECT tusk_position FROM (" + matches +
                                           ") GROUP BY tusk_position HAVING NOT bool_or(is_updated))")
@@ -117,14 +117,14 @@ Result<Outcome> Run(Work& work, const dialect::Insert& insert) {
                  work, "CREATE OR REPLACE TEMP TABLE tusk_excluded AS SELECT row_number() OVER () AS tusk_position" + list + from)
                  .status());
     TUSK_ASSIGN(const uint64_t changed, MergeNewRows(work, target, insert, name));
-    return Returning(work, insert.returning, name, "INSERT 0", changed);
+    return Returning(work, target, insert.returning, name, "INSERT 0", changed);
   }
+  const warehouse::ChangeColumns change = warehouse::ChangeColumnsOf(target);
   TUSK_ASSIGN(const auto made,
-              warehouse::ReadAllRows(work, "CREATE OR REPLACE TEMP TABLE tusk_changes AS SELECT NULL::VARCHAR AS " +
-                                               std::string(kFile) + ", NULL::BIGINT AS " + std::string(kRow) + ", 'i' AS " +
-                                               std::string(kKind) + list + from));
+              warehouse::ReadAllRows(work, "CREATE OR REPLACE TEMP TABLE tusk_changes AS SELECT NULL::VARCHAR AS " + change.file +
+                                               ", NULL::BIGINT AS " + change.row + ", 'i' AS " + change.kind + list + from));
   TUSK_ASSIGN(const uint64_t count, ApplyChanges(work, target, "WRITE"));
-  return Returning(work, insert.returning, name, "INSERT 0", count);
+  return Returning(work, target, insert.returning, name, "INSERT 0", count);
 }
 
 }  // namespace tusk::sql::worker

@@ -61,13 +61,15 @@ Result<std::string> QueryOfMerge(Work& work, const warehouse::Target& target, co
   }
   const Sql rows = RawSql(warehouse::RowSource(work, target) + " AS " + alias);
   const Sql source = RawSql(merge.source), condition = RawSql(merge.condition);
-  std::string chosen = FormatSql("SELECT {}, {} AS chosen FROM {} JOIN {} ON {}", RawSql(PlaceOf(alias)),
+  std::string chosen = FormatSql("SELECT {}, {} AS chosen FROM {} JOIN {} ON {}", RawSql(PlaceOf(target, alias)),
                                  RawSql(ChooseRow(fields, actions, true, alias)), rows, source, condition);
   if (!std::ranges::all_of(actions, &dialect::MergeAction::matched)) {
     chosen += FormatSql(" UNION ALL SELECT NULL, NULL, {} FROM {} WHERE NOT EXISTS (SELECT 1 FROM {} WHERE {})",
                         RawSql(ChooseRow(fields, actions, false, alias)), source, rows, condition);
   }
-  std::string list = FormatSql("{}, {}, struct_extract(q.chosen, 'kind') AS {}", SqlName(kFile), SqlName(kRow), SqlName(kKind));
+  const warehouse::ChangeColumns change = warehouse::ChangeColumnsOf(target);
+  std::string list = FormatSql("{}, {}, struct_extract(q.chosen, 'kind') AS {}", SqlName(change.file), SqlName(change.row),
+                               SqlName(change.kind));
   for (size_t i = 0; i < fields.size(); ++i)
     list += ", " + AsColumn(fields[i], FormatSql("struct_extract(q.chosen, {})", SqlString("v" + std::to_string(i))));
   return FormatSql("{} SELECT {} FROM ({}) AS q", RawSql(merge.with), RawSql(list), RawSql(chosen));
@@ -84,7 +86,7 @@ Result<Outcome> Run(Work& work, const dialect::Merge& merge) {
   TUSK_ASSIGN(const warehouse::Target target, OpenForChange(work, merge));
   TUSK_ASSIGN(const std::string select, QueryOfMerge(work, target, merge));
   TUSK_ASSIGN(const uint64_t count, ChangeRows(work, target, select, {.operation = "MERGE", .may_repeat_rows = true}));
-  return Returning(work, "", merge.table.name, "MERGE", count);
+  return Returning(work, target, "", merge.table.name, "MERGE", count);
 }
 
 }  // namespace tusk::sql::worker

@@ -26,7 +26,7 @@ Result<Outcome> Run(Work& work, const dialect::Update& update) {
   }
   TUSK_ASSIGN(const std::vector<size_t> places, warehouse::PlacesOf(target, columns));
   for (size_t i = 0; i < update.assignments.size(); ++i) values[places[i]] = update.assignments[i].sql;
-  std::string list = PlaceOf(alias.sql()) + ", 'u' AS " + std::string(kKind);
+  std::string list = PlaceOf(target, alias.sql()) + ", 'u' AS " + warehouse::ChangeColumnsOf(target).kind;
   for (size_t i = 0; i < fields.size(); ++i) list += ", " + AsColumn(fields[i], values[i]);
   std::string select = FormatSql("{} SELECT {} FROM {} AS {}", RawSql(update.with), RawSql(list),
                                  RawSql(warehouse::RowSource(work, target)), alias);
@@ -34,10 +34,10 @@ Result<Outcome> Run(Work& work, const dialect::Update& update) {
   if (!update.where.empty()) select += " WHERE " + update.where;
   // Where several rows of the others match, one of them counts.
   if (!update.from.empty())
-    select += FormatSql(" QUALIFY row_number() OVER (PARTITION BY {}.tusk_file, {}.file_row_number) = 1", alias, alias);
+    select += FormatSql(" QUALIFY row_number() OVER (PARTITION BY {}) = 1", RawSql(RowIdentityOf(target, alias.sql())));
   TUSK_ASSIGN(const uint64_t count,
               ChangeRows(work, target, select, {.operation = "UPDATE", .needs_this_worker = !update.returning.empty()}));
-  return Returning(work, update.returning, name, "UPDATE", count);
+  return Returning(work, target, update.returning, name, "UPDATE", count);
 }
 
 }  // namespace tusk::sql::worker

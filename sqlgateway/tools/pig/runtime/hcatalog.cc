@@ -11,6 +11,7 @@
 #include "sqlgateway/execution/engine/functions/scalar_functions.h"
 #include "sqlgateway/execution/warehouse/properties/field_properties.h"
 #include "sqlgateway/execution/warehouse/transactions/commit.h"
+#include "sqlgateway/storage/tables/added_columns.h"
 
 namespace tusk::sql::pig {
 namespace {
@@ -72,8 +73,10 @@ Result<InputRows> ReadTable(warehouse::Warehouse& warehouse, const std::string& 
     select += sql + " AS c" + std::to_string(schema->size()) + ", ";
     schema->push_back(std::move(*field));
   }
-  return InputRows{{.snapshot = table.snapshot, .folder = table.relation.folder, .row_places = true},
-                   select + "CAST(hash(tusk_file) AS HUGEINT) * 4294967296 + file_row_number AS pos FROM "};
+  const tables::PlaceColumns place = tables::PlaceColumnsOf(table.snapshot->metadata);
+  return InputRows{
+      {.snapshot = table.snapshot, .folder = table.relation.folder, .row_places = true},
+      select + FormatSql("CAST(hash({}) AS HUGEINT) * 4294967296 + {} AS pos FROM ", SqlName(place.file), SqlName(place.row))};
 }
 
 Result<TableAppend> PlanAppend(warehouse::Warehouse& warehouse, const Step& store, const std::string& partition) {

@@ -65,6 +65,14 @@ TEST(TableSplit, HasRowsOfOneFileWhereThereAreFewer) {
   EXPECT_EQ(SharesOf(TableWith({}), 2), (Shares{"", ""}));
 }
 
+TEST(TableSplit, HasWholeFilesIfAColumnHidesTheRowNumber) {
+  engine::TableData table = TableWith({{900, 90 * kGroup}});
+  auto snapshot = std::make_shared<tables::Snapshot>(*table.snapshot);
+  snapshot->metadata.fields = {{"File_Row_Number", "long"}};
+  table.snapshot = snapshot;
+  EXPECT_EQ(SharesOf(table, 2), (Shares{"0", ""}));
+}
+
 TEST(TableSplit, AreAtMostAsManyAsGroupsOfRows) {
   EXPECT_EQ(MaxSplits(TableWith({{100, 1}, {100, kGroup + 1}, {100, 2 * kGroup}})), 5u);
   EXPECT_EQ(MaxSplits(TableWith({})), 0u);
