@@ -18,6 +18,7 @@
 #include "mapreduce/client/run_binary.h"
 #include "mapreduce/client/scheduler_commands.h"
 #include "mapreduce/history/record_json.h"
+#include "mapreduce/protocol/query_arguments.h"
 
 namespace tusk::mr {
 namespace {
@@ -78,6 +79,14 @@ int List(const Clients& clients, const Flags& flags) {
   return exit_code;
 }
 
+// Only the job's record has the query, and a record can be large. So that of other jobs is not fetched.
+Result<history::JobQuery> FetchQuery(const Clients& clients, const JobStatus& job) {
+  if (!job.name.starts_with(kQueryJobPrefix)) return history::JobQuery();
+  const auto record = clients.past.Record(job.id);
+  if (!record.ok()) return record.status().WithContext("the statement is missing");
+  return history::QueryOfJob(record->job);
+}
+
 int ShowStatus(const Clients& clients, const Flags& flags) {
   if (flags.wait) {
     const auto ended = clients.jobs.Watch(flags.id, nullptr);
@@ -87,7 +96,13 @@ int ShowStatus(const Clients& clients, const Flags& flags) {
   if (!job.ok()) return cli::Fail(kProgram, job.status());
   const auto attempts = clients.past.Attempts(flags.id);
   if (!attempts.ok()) return cli::Fail(kProgram, attempts.status());
-  return PrintAll(flags.json ? JobJson(*job, *attempts) + "\n" : JobText(*job, *attempts, flags.all));
+  const auto fetched = FetchQuery(clients, *job);
+  const history::JobQuery query = fetched.ok() ? *fetched : history::JobQuery();
+  PrintAll(flags.json ? JobJson(*job, *attempts, query) + "\n" : JobText(*job, *attempts, flags.all, query));
+  if (fetched.ok()) return cli::kExitOk;
+  const int failed = cli::Fail(kProgram, fetched.status());
+  // A running job with very many tasks has a status, but no record yet.
+  return fetched.status().code() == Code::kResourceExhausted ? cli::kExitOk : failed;
 }
 
 int Wait(const Clients& clients, const Flags& flags) {

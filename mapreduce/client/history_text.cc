@@ -99,6 +99,7 @@ std::string HistoryText(const JobRecord& record, bool all) {
       if (all || wanted) text += AttemptLine(record, task, attempt);
     }
   }
+  text += QueryText(history::QueryOfJob(job));
   if (!job.counters.empty()) text += "  counters\n";
   return text + CountersText(job.counters);
 }

@@ -65,7 +65,19 @@ std::string JobListText(const std::vector<JobStatus>& jobs) {
   return text;
 }
 
-std::string JobText(const JobStatus& job, const std::vector<AttemptInfo>& attempts, bool all) {
+std::string QueryText(const history::JobQuery& query) {
+  std::string text = query.statement.empty() ? "" : "  statement\n    ";
+  for (const char c : query.statement) text += c == '\n' ? std::string("\n    ") : std::string(1, c);
+  if (!text.empty()) text += "\n";
+  if (!query.stages.empty()) text += "  stages\n";
+  for (const history::QueryStage& stage : query.stages) {
+    text += "    " + cli::ListedName(stage.name) + ": " + std::to_string(stage.tasks_done) + " of " +
+            std::to_string(stage.tasks) + " done\n";
+  }
+  return text;
+}
+
+std::string JobText(const JobStatus& job, const std::vector<AttemptInfo>& attempts, bool all, const history::JobQuery& query) {
   const auto tasks = [](const char* what, uint32_t done, uint32_t of, double share) {
     return what + std::to_string(done) + " of " + std::to_string(of) + " (" + std::to_string(WholePercent(share)) + "%)";
   };
@@ -84,6 +96,7 @@ std::string JobText(const JobStatus& job, const std::vector<AttemptInfo>& attemp
     if (attempt.state == "RUNNING") text += ", " + std::to_string(WholePercent(attempt.progress)) + "%";
     text += attempt.message.empty() ? "\n" : ": " + attempt.message + "\n";
   }
+  text += QueryText(query);
   if (!job.counters.empty()) text += "  counters\n";
   return text + CountersText(job.counters);
 }
@@ -97,9 +110,15 @@ std::string JobListJson(const std::vector<JobStatus>& jobs) {
   return text;
 }
 
-std::string JobJson(const JobStatus& job, const std::vector<AttemptInfo>& attempts) {
+std::string JobJson(const JobStatus& job, const std::vector<AttemptInfo>& attempts, const history::JobQuery& query) {
   return JsonObject([&](JsonWriter& json) {
     AddJob(job, json);
+    json.AddUnlessEmpty("statement", query.statement);
+    if (!query.stages.empty()) {
+      json.Array("stages", query.stages, [&](const history::QueryStage& stage) {
+        json.Object("name", stage.name, "tasks", stage.tasks, "tasks_done", stage.tasks_done);
+      });
+    }
     json.Add("counters", RawJson{CountersJson(job.counters)});
     json.Array("attempts", attempts, [&](const AttemptInfo& attempt) {
       json.Object("id", attempt.id, "state", attempt.state, "tracker", attempt.tracker, "log_url", attempt.log_url, "progress",

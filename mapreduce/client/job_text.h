@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "mapreduce/client/job_client.h"
+#include "mapreduce/history/job_query.h"
 
 namespace tusk::mr {
 
@@ -14,7 +15,9 @@ std::string TimeText(int64_t wall_ms);  // "2026-03-01 12:00:00"; "-" for 0
 
 std::string JobListText(const std::vector<JobStatus>& jobs);
 // `all`: every attempt, else those that run or failed.
-std::string JobText(const JobStatus& job, const std::vector<AttemptInfo>& attempts, bool all);
+std::string JobText(const JobStatus& job, const std::vector<AttemptInfo>& attempts, bool all,
+                    const history::JobQuery& query = {});
+std::string QueryText(const history::JobQuery& query);
 
 // "alive", "aside" or "dead".
 const char* TrackerState(const TrackerStatus& tracker);  // "alive", "aside", "draining", "drained" or "dead"
@@ -24,6 +27,6 @@ std::string TrackersText(const std::vector<TrackerStatus>& trackers);
 std::string TrackersJson(const std::vector<TrackerStatus>& trackers);
 
 std::string JobListJson(const std::vector<JobStatus>& jobs);
-std::string JobJson(const JobStatus& job, const std::vector<AttemptInfo>& attempts);
+std::string JobJson(const JobStatus& job, const std::vector<AttemptInfo>& attempts, const history::JobQuery& query = {});
 
 }  // namespace tusk::mr

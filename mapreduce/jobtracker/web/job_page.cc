@@ -7,6 +7,7 @@
 #include "common/http/url.h"
 #include "mapreduce/history/diagnosis.h"
 #include "mapreduce/history/difference.h"
+#include "mapreduce/history/job_query.h"
 #include "mapreduce/history/record_json.h"
 #include "mapreduce/history/task_statistics.h"
 #include "mapreduce/jobtracker/web/markup.h"
@@ -63,6 +64,19 @@ std::string StagesHtml(const JobRecord& record) {
   }
   const bool published = job.outcome == Outcome::kSucceeded;
   return html + Stage("output", published ? "published" : "not published", published ? 1 : 0, EscapeHtml(job.output)) + "</ol>\n";
+}
+
+std::string QueryHtml(const history::JobQuery& query) {
+  std::string html;
+  if (!query.statement.empty()) html += "<h2>Statement</h2>\n<pre class=statement>" + EscapeHtml(query.statement) + "</pre>\n";
+  if (query.stages.empty()) return html;
+  html += "<h2>Stages of the query</h2>\n<table class=\"pairs query\">\n";
+  for (const history::QueryStage& stage : query.stages) {
+    const std::string figure = std::to_string(stage.tasks_done) + " of " + std::to_string(stage.tasks) + " done";
+    html += "<tr><th scope=row>" + EscapeHtml(stage.name) + "</th><td class=tasks>" + figure +
+            ShareBar(figure, stage.tasks == 0 ? 1 : static_cast<double>(stage.tasks_done) / stage.tasks) + "</td></tr>\n";
+  }
+  return html + "</table>\n";
 }
 
 std::string NotesHtml(const JobRecord& record) {
@@ -169,7 +183,7 @@ std::string JobPage(const JobRecord& given, int64_t now_ms, const std::string& s
   for (const auto& [name, value] : job.counters) counters.emplace_back(name, std::to_string(value));
   std::string main = "<h1>" + EscapeHtml(job.name) + " <small>" + job.id + "</small></h1>\n";
   if (job.outcome == Outcome::kRunning) main += "<div class=\"tools console-only\">" + KillButton(job) + "</div>\n";
-  main += NotesHtml(record);
+  main += NotesHtml(record) + QueryHtml(history::QueryOfJob(job));
   const bool has_tasks = !history::HasTooManyTasksToShow(job);
   if (has_tasks) main += stream.empty() ? StagesHtml(record) : stream;
   main += "<p class=muted>Submitted by " + EscapeHtml(job.user) + " at " + http::MomentText(job.submitted_ms) + " to the queue " +
@@ -178,6 +192,7 @@ std::string JobPage(const JobRecord& given, int64_t now_ms, const std::string& s
           " reduce slots." + (has_tasks ? " <a href=\"/jobs/" + job.id + ".json\">JSON</a>" : "") + "</p>\n";
   if (has_tasks)
     main += "<h2>What ran when</h2>\n" + TimelineHtml(record, job.finished_ms) + AttemptsHtml(record, job.finished_ms);
+  std::erase_if(job.arguments, [](const auto& argument) { return history::DescribesQuery(argument.first); });
   main += PairsHtml("Counters", counters, true) + PairsHtml("Arguments", job.arguments, false);
   return http::FramePage({.title = job.name + " " + job.id, .links = {{"/", "Jobs"}}, .styles = {"jobs.css"}}, main);
 }

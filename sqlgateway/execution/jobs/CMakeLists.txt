@@ -1,4 +1,4 @@
-tusk_library(sqlgateway_batch_plan SOURCES batch_plan.cc file_list_codec.cc hot_keys.cc runtime_filter.cc key_ranges.cc replanner.cc stage_counters.cc DEPS tusk::common_base tusk::dfs_client tusk::sqlgateway_protocol tusk::sqlgateway_tables)
+tusk_library(sqlgateway_batch_plan SOURCES batch_plan.cc file_list_codec.cc hot_keys.cc runtime_filter.cc key_ranges.cc replanner.cc stage_counters.cc stage_name.cc DEPS tusk::common_base tusk::dfs_client tusk::sqlgateway_protocol tusk::sqlgateway_tables)
 if(TUSK_HAS_SQL)
   tusk_library(sqlgateway_jobs
     SOURCES batch.cc cluster_job.cc batch_program.cc database.cc progress_reporter.cc exchange.cc fragment_runner.cc plan_aggregates.cc plan_fragmenter.cc plan_keys.cc

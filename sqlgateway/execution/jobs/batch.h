@@ -63,6 +63,7 @@ using KeepRunning = std::function<bool(const JobCounters& counters)>;
 // Runs the job to its end. Its output is then published. A query may run several, of which only the last counts.
 using RunJob = std::function<Status(mr::JobDescription job, const KeepRunning& keep_running)>;
 // `binary`: tusk_sql_batch, a local path. `news` comes on a thread of its own; `is_stopped` is asked again and again, and true kills the job.
+// `name` is for a job that has none.
 RunJob OnCluster(mr::JobClient& client, std::string binary, std::string name,
                  std::function<void(const mr::JobStatus&)> news = nullptr, std::function<bool()> is_stopped = nullptr);
 

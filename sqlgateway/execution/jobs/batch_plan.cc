@@ -6,6 +6,7 @@
 
 #include "common/base/byte_codec.h"
 #include "sqlgateway/execution/jobs/file_list_codec.h"
+#include "sqlgateway/execution/jobs/stage_name.h"
 
 namespace tusk::sql::jobs {
 namespace {
@@ -100,7 +101,7 @@ std::string PlanText(const BatchPlan& plan) {
     if (!fragment.bounds.empty()) {
       for (const auto& [table, key] : fragment.divided) keys += (keys.empty() ? " by ranges of " : ", ") + key;
     }
-    text += "x" + std::to_string(i) + ": level " + std::to_string(fragment.level) + ", " + std::to_string(fragment.tasks) +
+    text += StageLabel(i, fragment) + ": level " + std::to_string(fragment.level) + ", " + std::to_string(fragment.tasks) +
             (fragment.tasks == 1 ? " task" : " tasks") + keys + (fragment.files.empty() ? "" : " that write files") + ": " +
             fragment.sql + "\n";
   }

@@ -52,6 +52,8 @@ struct Fragment {
   std::vector<int64_t> bounds{};
   std::string files{};  // where its rows go (CopyText); others get what DuckDB tells of the files
   std::optional<JoinInput> join_input{};
+  // What it does, for people (stage_name.h). Tasks do not get it.
+  std::string name{};
 };
 
 // The statement that writes a query's rows to files. `files` is what COPY (...) has behind it, with {attempt} where the names of files differ.
@@ -74,7 +76,7 @@ struct FirstTask {
 };
 std::vector<FirstTask> FirstTasks(const BatchPlan& plan);
 
-// For people, a line a fragment: "x2: level 1, 4 tasks: SELECT ...".
+// For people, a line a fragment: "x2 (join, aggregate): level 1, 4 tasks: SELECT ...".
 std::string PlanText(const BatchPlan& plan);
 
 // Sets the level of each fragment: as late as its readers allow.

@@ -10,11 +10,15 @@
 #include "common/base/byte_codec.h"
 #include "common/base/try.h"
 #include "common/storage/disk.h"
+#include "common/text/encoding.h"
 #include "mapreduce/protocol/host_reuse.h"
+#include "mapreduce/protocol/query_arguments.h"
 #include "sqlgateway/execution/engine/rounded_values.h"
 #include "sqlgateway/execution/jobs/exchange.h"
 #include "sqlgateway/execution/jobs/fragment_runner.h"
 #include "sqlgateway/execution/jobs/plan_file.h"
+#include "sqlgateway/execution/jobs/stage_counters.h"
+#include "sqlgateway/execution/jobs/stage_name.h"
 #include "sqlgateway/execution/jobs/stage_profiles.h"
 #include "sqlgateway/execution/jobs/table_split.h"
 
@@ -194,6 +198,11 @@ mr::JobDescription DescribeBatch(const BatchPlan& plan, const PlanSplits& splits
       split.stage = static_cast<uint16_t>(stage);
       split.offset = partition;
     }
+  }
+  for (uint32_t i = 0; i < plan.fragments.size(); ++i) {
+    const Fragment& fragment = plan.fragments[i];
+    job.arguments.push_back(
+        mr::StageArgument(FinishedTasksCounter(i), fragment.tasks, text::RepairUtf8(StageLabel(i, fragment))));
   }
   job.combine = false;
   job.arguments.emplace_back(kRandomSeedArgument, std::to_string(seed >> 1));

@@ -22,7 +22,7 @@ RunJob OnCluster(mr::JobClient& client, std::string binary, std::string name, st
   return [&client, binary = std::move(binary), name = std::move(name), news = std::move(news),
           is_stopped = std::move(is_stopped)](mr::JobDescription job, const KeepRunning& keep_running) -> Status {
     job.binary = binary;
-    job.name = name;
+    if (job.name.empty()) job.name = name;
     TUSK_ASSIGN(const std::string id, client.Submit(job));
     NoteProfiledJob(id);
     std::atomic<bool> is_abandoned = false;

@@ -9,14 +9,45 @@
 #include "common/text/delimited.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/execution/jobs/hot_keys.h"
+#include "sqlgateway/execution/jobs/plan_sizes.h"
 
 namespace tusk::sql::jobs {
 
 using duckdb::LogicalOperator;
 
+namespace {
+
+// Returns null for filters, projections and others that nearly every stage has.
+const char* StepOfOperator(duckdb::LogicalOperatorType type) {
+  using enum duckdb::LogicalOperatorType;
+  switch (type) {
+    case LOGICAL_COMPARISON_JOIN:
+    case LOGICAL_ANY_JOIN:
+    case LOGICAL_ASOF_JOIN:
+    case LOGICAL_DELIM_JOIN:
+    case LOGICAL_CROSS_PRODUCT: return "join";
+    case LOGICAL_AGGREGATE_AND_GROUP_BY: return "aggregate";
+    case LOGICAL_DISTINCT: return "distinct";
+    case LOGICAL_WINDOW: return "window";
+    case LOGICAL_UNNEST: return "unnest";
+    case LOGICAL_UNION: return "union";
+    case LOGICAL_EXCEPT: return "except";
+    case LOGICAL_INTERSECT: return "intersect";
+    case LOGICAL_ORDER_BY: return "sort";
+    case LOGICAL_TOP_N: return "top-N";
+    case LOGICAL_LIMIT: return "limit";
+    case LOGICAL_SAMPLE: return "sample";
+    case LOGICAL_RECURSIVE_CTE: return "recursion";
+    default: return nullptr;
+  }
+}
+
+}  // namespace
+
 void FragmentSources::Merge(const FragmentSources& other) {
   inputs.insert(other.inputs.begin(), other.inputs.end());
   bottlenecks.insert(other.bottlenecks.begin(), other.bottlenecks.end());
+  steps.Merge(other.steps);
   if (partitioning.tables.empty()) partitioning = other.partitioning;
   partitioning.tables.insert(other.partitioning.tables.begin(), other.partitioning.tables.end());
   partitioning.scans.insert(other.partitioning.scans.begin(), other.partitioning.scans.end());
@@ -39,6 +70,12 @@ Dataset Dataset::Append(const Keys& values, const Keys& names, const std::string
   return Select(Concatenated({"q.*"}, values), Concatenated(columns, names), clauses);
 }
 
+Dataset Dataset::Named(const std::string& step) const {
+  Dataset named = *this;
+  named.sources.steps.AddOperator(step);
+  return named;
+}
+
 PlanFields FieldsOfOperator(LogicalOperator& op) {
   PlanFields fields;
   for (const auto& binding : op.GetColumnBindings()) fields.push_back({binding, op.types[fields.size()]});
@@ -51,9 +88,19 @@ duckdb::unique_ptr<duckdb::QueryNode> FragmentBuilder::QueryOf(LogicalOperator& 
   return std::move(exported.GetValue().query);
 }
 
+void FragmentBuilder::AddSteps(const LogicalOperator& op, const FragmentInputs& parts, StageSteps* steps) const {
+  if (std::ranges::any_of(parts.replacements, [&op](const auto& replacement) { return &replacement.op.get() == &op; })) return;
+  for (const auto& child : op.children) AddSteps(*child, parts, steps);
+  if (const std::optional<uint64_t> table = ScannedTableOf(op)) steps->AddScan(tables_.at(*table));
+  if (const char* const step = StepOfOperator(op.type)) steps->AddOperator(step);
+}
+
 Dataset FragmentBuilder::Export(LogicalOperator& op, Distribution distribution, const FragmentInputs& parts) const {
   // In SQL, a relation without columns has one that nobody reads.
-  return {QueryOf(op, parts)->ToString(), AllColumns(std::max<size_t>(op.GetColumnBindings().size(), 1)), distribution, parts};
+  Dataset rows{QueryOf(op, parts)->ToString(), AllColumns(std::max<size_t>(op.GetColumnBindings().size(), 1)), distribution,
+               parts};
+  AddSteps(op, parts, &rows.sources.steps);
+  return rows;
 }
 
 duckdb::unique_ptr<duckdb::ParsedExpression> FragmentBuilder::Export(const duckdb::Expression& expression,
@@ -90,6 +137,7 @@ void FragmentBuilder::Replace(LogicalOperator& op, LogicalOperator& other, const
                               FragmentInputs& parts) const {
   parts.replacements.push_back({op, {QueryOf(other, below), FieldsOfOperator(op)}});
   parts.Merge(below);
+  AddSteps(other, below, &parts.steps);
 }
 
 Dataset FragmentBuilder::Add(const Dataset& rows, std::string sql, ExchangeKind exchange_kind, Distribution received) {
@@ -101,6 +149,7 @@ Dataset FragmentBuilder::Add(const Dataset& rows, std::string sql, ExchangeKind 
   const auto id = static_cast<uint32_t>(fragments_.size());
   Fragment& fragment = fragments_.emplace_back();
   fragment.sql = std::move(sql);
+  fragment.name = sources.steps.Name(exchange_kind);
   fragment.exchange_kind = exchange_kind;
   fragment.tasks = rows.distribution == Distribution::kPartitioned ? partitions_ : 1;
   fragment.inputs.assign(sources.inputs.begin(), sources.inputs.end());

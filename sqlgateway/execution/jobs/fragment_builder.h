@@ -6,6 +6,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <set>
 #include <string>
 #include <utility>
@@ -14,6 +15,7 @@
 #include <duckdb/planner/logical_plan_sql_exporter.hpp>
 #include "sqlgateway/execution/jobs/batch_plan.h"
 #include "sqlgateway/execution/jobs/plan_keys.h"
+#include "sqlgateway/execution/jobs/stage_name.h"
 #include "sqlgateway/execution/jobs/table_keys.h"
 
 namespace tusk::sql::jobs {
@@ -35,6 +37,7 @@ struct FragmentSources {
   TablePartitioning partitioning;
   // The operations for which a single task gets all rows. EXPLAIN shows them.
   std::set<std::string> bottlenecks;
+  StageSteps steps;
 
   void Merge(const FragmentSources& other);
 };
@@ -57,6 +60,8 @@ struct Dataset {
   // These return the result of a query over these rows, in the same tasks. `clauses` follow the FROM item.
   Dataset Select(const Keys& values, Keys names, const std::string& clauses = "") const;
   Dataset Append(const Keys& values, const Keys& names, const std::string& clauses = "") const;
+  // Returns the same rows, and adds an operator that is written directly in SQL to the name of their stage.
+  Dataset Named(const std::string& step) const;
 };
 
 using PlanFields = duckdb::vector<duckdb::LogicalPlanSQLExportField>;
@@ -64,7 +69,8 @@ PlanFields FieldsOfOperator(duckdb::LogicalOperator& op);
 
 class FragmentBuilder {
  public:
-  FragmentBuilder(duckdb::ClientContext& context, uint32_t partitions) : context_(context), partitions_(partitions) {}
+  FragmentBuilder(duckdb::ClientContext& context, const std::map<uint64_t, engine::TableData>& tables, uint32_t partitions)
+      : context_(context), tables_(tables), partitions_(partitions) {}
 
   uint32_t partitions() const { return partitions_; }
   std::vector<Fragment> TakeFragments() { return std::move(fragments_); }
@@ -92,9 +98,11 @@ class FragmentBuilder {
 
  private:
   duckdb::unique_ptr<duckdb::QueryNode> QueryOf(duckdb::LogicalOperator& op, const FragmentInputs& parts) const;
+  void AddSteps(const duckdb::LogicalOperator& op, const FragmentInputs& parts, StageSteps* steps) const;
   Dataset Add(const Dataset& rows, std::string sql, ExchangeKind exchange_kind, Distribution received);
 
   duckdb::ClientContext& context_;
+  const std::map<uint64_t, engine::TableData>& tables_;
   const uint32_t partitions_;
   std::vector<Fragment> fragments_;
 };

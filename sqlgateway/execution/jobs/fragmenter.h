@@ -37,7 +37,7 @@ class Fragmenter {
         options_(options),
         sizes_(context, tables, options_, ctes_),
         table_keys_(context, tables, options_, sizes_),
-        builder_(context, options.partitions) {}
+        builder_(context, tables, options.partitions) {}
 
   BatchPlan Cut(duckdb::unique_ptr<Operator> plan);
 

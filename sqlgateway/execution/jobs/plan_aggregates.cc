@@ -120,7 +120,8 @@ Distribution Fragmenter::VisitAggregate(duckdb::LogicalAggregate& aggregate, Fra
     return VisitRepartitioned(aggregate, keys, false, "aggregate that needs all values", parts);
   return VisitKeyed(aggregate, keys, parts, [&](Distribution distribution, const FragmentInputs& below) {
     const Dataset rows = builder_.Export(*aggregate.children[0], distribution, below);
-    return builder_.Replace(aggregate, AggregateInSteps(builder_, rows, aggregation), parts);
+    return builder_.Replace(aggregate, AggregateInSteps(builder_, rows.Named("aggregate"), aggregation).Named("aggregate"),
+                            parts);
   });
 }
 
@@ -159,7 +160,8 @@ std::optional<Distribution> Fragmenter::VisitPercentiles(LogicalOperator& projec
         having += FormatSql(" AND ({})", RawSql(sql));
       }
     }
-    const Dataset groups = AggregateInSteps(builder_, builder_.Export(*aggregate.children[0], distribution, below), aggregation);
+    const Dataset rows = builder_.Export(*aggregate.children[0], distribution, below);
+    const Dataset groups = AggregateInSteps(builder_, rows.Named("aggregate"), aggregation).Named("aggregate");
     return builder_.Replace(projection, groups.Select(values, AllColumns(values.size()), having), parts);
   });
 }

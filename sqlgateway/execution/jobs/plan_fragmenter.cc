@@ -29,7 +29,7 @@ BatchPlan Fragmenter::Cut(unique_ptr<LogicalOperator> plan) {
   if (!options_.files.starts_with(kSortIntoOneFile)) ReadInTaskOrder(*plan);
   Dataset rows = RowsOf(*plan);
   const bool has_files = !options_.files.empty();
-  if (has_files) rows = ArrangeForFiles(*plan, std::move(rows));
+  if (has_files) rows = ArrangeForFiles(*plan, std::move(rows)).Named("write");
   // Maps write no result, so their rows, or their reports about files, pass through reducers.
   if (rows.sources.inputs.empty() && !has_files && IsPartitioned(rows.distribution))
     rows = builder_.ShuffleByHash(rows, rows.columns);
@@ -38,7 +38,7 @@ BatchPlan Fragmenter::Cut(unique_ptr<LogicalOperator> plan) {
   plan_.fragments.back().files = options_.files;
   if (rows.sources.inputs.empty()) {
     const auto last = static_cast<uint32_t>(plan_.fragments.size() - 1);
-    plan_.fragments.push_back({.sql = FormatSql("SELECT * FROM x{}", last), .inputs = {last}});
+    plan_.fragments.push_back({.sql = FormatSql("SELECT * FROM x{}", last), .inputs = {last}, .name = "gather"});
   }
   Finish();
   return std::move(plan_);

@@ -104,9 +104,9 @@ Dataset Fragmenter::AddRuntimeFilter(LogicalOperator& side, const Expressions& k
   Dataset filter = RowsOf(side);
   filter.query = FilterOfRows(filter.From(), HashOf(KeysOf(keys, side)));
   filter.columns = AllColumns(2);
-  filter = builder_.Gather(filter);
+  filter = builder_.Gather(filter.Named("runtime filter"));
   filter.query = FiltersAsOne(filter.From());
-  return builder_.Broadcast(filter);
+  return builder_.Broadcast(filter.Named("runtime filter"));
 }
 
 // Sends the rows of one side of a join to the tasks that `task` names, through a runtime filter if that is worthwhile.

@@ -71,7 +71,8 @@ Dataset Fragmenter::KeepSlice(Dataset ranges, const std::string& sort_key, const
   const TaskCounts counts = CountAcrossTasks(builder_, ranges, "count(*)");
   const std::string position = FormatSql("{} + row_number() OVER (ORDER BY {})", RawSql(counts.preceding), RawSql(sort_key));
   return ranges.Append({position}, {"n"})
-      .Select(ranges.columns, ranges.columns, FormatSql("WHERE n > {} AND n <= {} ORDER BY n", slice.begin, slice.end));
+      .Select(ranges.columns, ranges.columns, FormatSql("WHERE n > {} AND n <= {} ORDER BY n", slice.begin, slice.end))
+      .Named("top-N");
 }
 
 Distribution Fragmenter::VisitTopN(LogicalOperator& op, FragmentInputs& parts) {
@@ -128,7 +129,7 @@ Distribution Fragmenter::VisitLimit(LogicalOperator& op, FragmentInputs& parts) 
     Dataset rows = builder_.Export(child, distribution, below);
     // The engine refuses larger limits.
     const bool has_end = slice.end < RowSlice::kNoEnd / 2;
-    if (has_end) rows = rows.Select(rows.columns, rows.columns, FormatSql("LIMIT {}", slice.end));
+    if (has_end) rows = rows.Select(rows.columns, rows.columns, FormatSql("LIMIT {}", slice.end)).Named("limit");
     return builder_.Replace(child, builder_.Gather(rows, is_large || !has_end ? "LIMIT or OFFSET" : ""), parts);
   });
 }

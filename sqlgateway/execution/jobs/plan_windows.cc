@@ -196,7 +196,7 @@ Dataset Fragmenter::AppendWindows(LogicalOperator& op, Dataset rows) {
     Keys keys, values;
     for (const Expression* key : group.keys) keys.push_back(builder_.Export(*key, fields)->ToString());
     for (const size_t index : group.windows) values.push_back(builder_.Export(WindowAt(op, index), fields)->ToString());
-    rows = builder_.ShuffleByHash(rows, keys).Append(values, WindowColumns(group.windows));
+    rows = builder_.ShuffleByHash(rows, keys).Append(values, WindowColumns(group.windows)).Named("window");
   }
   if (!totals.empty()) rows = AppendTotals(builder_, op, totals, rows);
   return rows.Select(Concatenated(AllColumns(fields.size()), WindowColumns(all)), AllColumns(op.types.size()));
@@ -224,7 +224,7 @@ Distribution Fragmenter::VisitWindow(LogicalOperator& op, const LogicalOperator*
       if (common.empty() && !IsLargeSlice(op, kept)) return builder_.Replace(child, builder_.Gather(rows), parts);
     }
     if (!can_divide) return builder_.Replace(child, builder_.Gather(rows, "window without PARTITION BY"), parts);
-    return builder_.Replace(op, AppendWindows(op, rows), parts);
+    return builder_.Replace(op, AppendWindows(op, rows).Named("window"), parts);
   });
 }
 

@@ -6,6 +6,8 @@
 
 #include "sqlgateway/values/protocol/sql_error.h"
 
+#include "sqlgateway/execution/jobs/stage_name.h"
+
 namespace tusk::sql::jobs {
 namespace {
 
@@ -14,8 +16,8 @@ constexpr double kMebibyte = 1 << 20;
 // Fetching one task's output for one partition takes about as long as shuffling so many bytes.
 constexpr double kSegmentCostBytes = 10'000;
 
-std::string StageSends(uint32_t fragment, double bytes) {
-  return "stage x" + std::to_string(fragment) + " sends about " + std::to_string(std::llround(std::ceil(bytes / kMebibyte))) +
+std::string StageSends(uint32_t number, const Fragment& fragment, double bytes) {
+  return "stage " + StageLabel(number, fragment) + " sends about " + std::to_string(std::llround(std::ceil(bytes / kMebibyte))) +
          " MiB";
 }
 
@@ -56,13 +58,14 @@ std::optional<Replanner::Change> Replanner::ChangeJoin(uint32_t fragment) const 
   const double bytes = stage.ProjectedBytes(), copies = bytes * partitions_;
   if (stage.fragment.exchange_kind == ExchangeKind::kBroadcast) {
     if (bytes <= 2 * MaxBroadcastBytes(limits_.broadcast_bytes, partitions_)) return std::nullopt;
-    return Change{copies * Remaining(stage) / limits_.slots, StageSends(fragment, bytes) + ", which is too much to broadcast"};
+    return Change{copies * Remaining(stage) / limits_.slots,
+                  StageSends(fragment, stage.fragment, bytes) + ", which is too much to broadcast"};
   }
   if (!input.can_broadcast) return std::nullopt;
   const Stage& other = stages_[input.other_fragment];
   if (!IsBroadcastCheaper(bytes, bytes + other.JoinInputBytes(), partitions_, limits_.broadcast_bytes)) return std::nullopt;
   return Change{(other.JoinInputBytes() * Remaining(other) - 2 * copies) / limits_.slots,
-                StageSends(fragment, bytes) + ", which is little enough to broadcast"};
+                StageSends(fragment, stage.fragment, bytes) + ", which is little enough to broadcast"};
 }
 
 // The job ends no sooner than its largest task. Splitting a partition costs a copy of its partners for each task.
@@ -82,7 +85,7 @@ std::optional<Replanner::Change> Replanner::SplitHotPartitions(uint32_t fragment
   if (hot.empty()) return std::nullopt;
   const double copies = stages_[input.other_fragment].JoinInputBytes() * static_cast<double>(hot.size());
   return Change{.gain = largest - even_share - copies / limits_.slots,
-                .reason = StageSends(fragment, largest) + " to one task, which all tasks will share",
+                .reason = StageSends(fragment, stage.fragment, largest) + " to one task, which all tasks will share",
                 .hot_partitions = {{input.op, std::move(hot)}}};
 }
 
@@ -95,7 +98,7 @@ std::optional<Replanner::Change> Replanner::AddPartitions(uint32_t fragment) con
   const uint32_t wanted = PartitionsFor(static_cast<uint64_t>(bytes), limits_.task_bytes, limits_.slots);
   if (bytes / static_cast<double>(limits_.task_bytes) < kMinGrowth * partitions_ || wanted < 2 * partitions_) return std::nullopt;
   return Change{2 * bytes * (1 - stages_[stage.reader].done()) / limits_.slots,
-                StageSends(fragment, bytes) + ", which need " + std::to_string(wanted) + " tasks", wanted};
+                StageSends(fragment, stage.fragment, bytes) + ", which need " + std::to_string(wanted) + " tasks", wanted};
 }
 
 // A stage that is not measured yet is taken to send as much as it reads.
@@ -153,7 +156,7 @@ Result<std::optional<PlanFeedback>> Replanner::RelieveStage(uint32_t fragment) c
     if (!stages_[input].IsMeasured() || earlier_.restarts >= kMaxRestarts) continue;
     if (const auto split = SplitHotPartitions(input, partitions_)) return std::optional(FeedbackWith(*split));
   }
-  return AfterMemoryFailure("a task of stage x" + std::to_string(fragment) + " has run out of memory",
+  return AfterMemoryFailure("a task of stage " + StageLabel(fragment, failed) + " has run out of memory",
                             failed.tasks > 1 || !failed.divided.empty() || partitions_ == 1);
 }
 

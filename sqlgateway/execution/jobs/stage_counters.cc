@@ -25,6 +25,8 @@ StageOutput OutputOfTask(const std::vector<uint64_t>& bytes, bool reports_hot_pa
   return output;
 }
 
+std::string FinishedTasksCounter(uint32_t fragment) { return CounterPrefixOf(fragment) + kTasksSuffix; }
+
 JobCounters StageCounters(uint32_t fragment, const StageOutput& output) {
   JobCounters counters;
   const auto add = [&](const std::string& suffix, uint64_t value) {

@@ -24,6 +24,8 @@ struct StageOutput {
 // Returns the report of one task that has sent so many bytes to each partition.
 StageOutput OutputOfTask(const std::vector<uint64_t>& bytes, bool reports_hot_partitions);
 
+// Returns the name of the counter of the fragment's finished tasks.
+std::string FinishedTasksCounter(uint32_t fragment);
 JobCounters StageCounters(uint32_t fragment, const StageOutput& output);
 StageOutput ReadStageCounters(uint32_t fragment, const JobCounters& counters);
 

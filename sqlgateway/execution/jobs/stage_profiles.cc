@@ -98,6 +98,7 @@ json::array DescribeStages(dfs::FileSystem& files, const BatchPlan& plan, const 
     json::array inputs;
     for (const uint32_t input : fragment.inputs) inputs.emplace_back(StageName(input));
     json::object stage{{"name", StageName(i)},
+                       {"title", text::RepairUtf8(fragment.name)},
                        {"level", fragment.level},
                        {"tasks", fragment.tasks},
                        {"inputs", std::move(inputs)},

@@ -93,9 +93,9 @@ class RowsInFiles final : public TrainingRows {
     const std::string hex = text::ToHex(pass);
     const std::string accumulate = "SELECT tusk_ml_accumulate(unhex('" + hex + "'), " +
                                    PackedColumns(snapshot_->metadata.fields.size()) + ") FROM " + jobs::ScanText(1);
-    jobs::BatchPlan plan{
-        {{.sql = accumulate, .tasks = tasks_, .divided = {{1, ""}}}, {.sql = "SELECT * FROM x0", .level = 1, .inputs = {0}}},
-        {{1, table_}}};
+    jobs::BatchPlan plan{{{.sql = accumulate, .tasks = tasks_, .divided = {{1, ""}}, .name = "train"},
+                          {.sql = "SELECT * FROM x0", .level = 1, .inputs = {0}, .name = "gather"}},
+                         {{1, table_}}};
     return plan;
   }
 

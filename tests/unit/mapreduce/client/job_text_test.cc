@@ -8,6 +8,8 @@
 #include "mapreduce/client/past_jobs.h"
 #include "tests/unit/mapreduce/history/example_job.h"
 
+#include "mapreduce/protocol/query_arguments.h"
+
 namespace tusk::mr {
 namespace {
 
@@ -64,6 +66,17 @@ TEST_F(JobTexts, OneJob) {
   EXPECT_EQ(JobText(Failed(), TwoAttempts(), false), head + counters);
   EXPECT_EQ(JobText(Failed(), TwoAttempts(), true),
             head + "  attempt_1764000000_0001_m_000001_0 SUCCEEDED on node2\n" + counters);
+}
+
+TEST_F(JobTexts, ShowAQueryWithTheProgressOfItsStages) {
+  history::JobSummary job;
+  job.arguments = {StageArgument("A", 4, "x0 (scan t)"),
+                   {"plan", "/p"},
+                   {std::string(kStatementArgument), "SELECT *\nFROM t"},
+                   StageArgument("B", 1, "x1 (sort)")};
+  job.counters = {{"A", 3}};
+  EXPECT_EQ(QueryText(history::QueryOfJob(job)),
+            "  statement\n    SELECT *\n    FROM t\n  stages\n    x0 (scan t): 3 of 4 done\n    x1 (sort): 0 of 1 done\n");
 }
 
 TEST_F(JobTexts, ForPrograms) {

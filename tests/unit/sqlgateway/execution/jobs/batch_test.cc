@@ -86,6 +86,23 @@ class Batches : public ::testing::Test {
   std::vector<engine::Parameter> parameters_;
 };
 
+TEST_F(Batches, NameTheirStagesByTablesAndOperators) {
+  const auto names_of = [this](const std::string& sql, uint64_t small_bytes) {
+    const auto plan = PlanBatch(fs_, sql, tables_.find(),
+                                {.partitions = 3, .small_bytes = small_bytes, .broadcast_bytes = 0, .split_bytes = 1});
+    std::vector<std::string> names;
+    for (const Fragment& fragment : plan.value().fragments) names.push_back(fragment.name);
+    return names;
+  };
+  const std::string join =
+      "SELECT name, sum(price) FROM sales s JOIN customers c ON s.customer = c.id GROUP BY name ORDER BY name";
+  EXPECT_THAT(names_of(join, 0),
+              ::testing::UnorderedElementsAre("scan sales", "scan customers", "join, aggregate", "aggregate", "sort"));
+  EXPECT_THAT(names_of("SELECT sum(price) FROM sales", 0), ::testing::ElementsAre("scan sales, aggregate", "aggregate"));
+  EXPECT_THAT(names_of("SELECT id FROM sales ORDER BY price LIMIT 3", 0).back(), ::testing::HasSubstr("top-N"));
+  EXPECT_THAT(names_of("SELECT sum(price) FROM sales", 1 << 30), ::testing::ElementsAre("scan sales, aggregate", "gather"));
+}
+
 TEST_F(Batches, ReadEachLargeTableOnceInManyTasks) {
   const auto plan =
       PlanBatch(fs_, "SELECT name, sum(price) FROM sales s JOIN customers c ON s.customer = c.id GROUP BY name ORDER BY name",
@@ -171,7 +188,7 @@ TEST_F(Batches, ShareOutTablesThatAreInTheOrderOfAKey) {
   const std::string sums = "SELECT order_id, sum(amount) AS total FROM items GROUP BY order_id";
   const std::string joined = "SELECT day, max(total) FROM orders JOIN (" + sums + ") s ON id = order_id GROUP BY day";
   const std::string plan = Explain(joined, 3);
-  EXPECT_NE(plan.find("x0: level 0, 3 tasks by ranges of id, order_id"), std::string::npos) << plan;
+  EXPECT_NE(plan.find("): level 0, 3 tasks by ranges of id, order_id"), std::string::npos) << plan;
   EXPECT_EQ(plan.find("% 3 AS UINTEGER"), plan.rfind("% 3 AS UINTEGER")) << "only the sums of each day are sent\n" << plan;
   EXPECT_EQ(Batch(joined, 3, false), tables_.Plain(joined, false));
 
