@@ -51,6 +51,7 @@ if(TUSK_HAS_SQL)
       transactions/catalog_conflicts.cc
       transactions/catalog_reads.cc
       transactions/commit.cc
+      transactions/commit_origin.cc
       transactions/commit_step.cc
       transactions/former_tables.cc
       transactions/lock_conflicts.cc

@@ -51,6 +51,8 @@ struct Context {
   bool is_statement = false;
   // If set, upserts and enforced keys use and keep its indexes.
   RowLookup* lookup = nullptr;
+  // Returns the statement as the logs of tables keep it. Only a SQL session sets it.
+  std::function<std::string()> statement_for_log{};
 
   bool HasBackgroundFile() const { return background_file && background_file->valid(); }
   Status AwaitDataFile() const { return HasBackgroundFile() ? background_file->get() : OkStatus(); }

@@ -430,8 +430,10 @@ CREATE VIEW pgc.pg_relation_changes AS
     user_name AS usename, version, table_id, populated AS ispopulated, read_versions
   FROM tusk_relation_changes();
 CREATE VIEW pgc.pg_table_versions AS
-  SELECT relation_oid AS relid, version, tusk_to_timestamp(time_ms::DOUBLE / 1e3) AS committed_at, operation, user_name AS usename
+  SELECT relation_oid AS relid, version, tusk_to_timestamp(time_ms::DOUBLE / 1e3) AS committed_at, operation, user_name AS usename, "statement"
   FROM tusk_table_versions();
+CREATE VIEW pgc.pg_table_sources AS
+  SELECT schema_name AS schemaname, name AS relname, source_schema, source_name, version FROM tusk_table_sources();
 CREATE VIEW pgc.pg_indexes AS
   SELECT r.schema_name AS schemaname, r.name AS tablename, i.name AS indexname, NULL::VARCHAR AS tablespace, tusk_index_text(i.oid, 0) AS indexdef
   FROM tusk_indexes() AS i JOIN tusk_relations() AS r ON r.oid = i.relation_oid;

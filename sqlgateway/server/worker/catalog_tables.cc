@@ -17,6 +17,7 @@
 #include "sqlgateway/server/worker/system/catalog_registry.h"
 #include "sqlgateway/server/worker/system/lineage_tables.h"
 #include "sqlgateway/server/worker/system/table_listings.h"
+#include "sqlgateway/server/worker/system/table_sources.h"
 #include "sqlgateway/values/protocol/worker_link.h"
 #include "sqlgateway/values/times/zone_database.h"
 
@@ -173,6 +174,7 @@ void AddCatalogTables(engine::Engine& engine, catalog::Catalog& catalog, warehou
   AddContinuousViewTable(registry);
   AddModelList(registry);
   AddLineageTables(registry);
+  AddTableSources(registry);
   AddTableListings(registry);
   remote.AddCatalogTables(registry);
   AddObjectFunctions(registry);

@@ -29,6 +29,7 @@
 #include "sqlgateway/server/worker/row_changes.h"
 #include "sqlgateway/server/worker/session_time.h"
 #include "sqlgateway/server/worker/settings.h"
+#include "sqlgateway/server/worker/statement_texts.h"
 #include "sqlgateway/server/worker/truncate_full.h"
 #include "sqlgateway/server/worker/typed_statement.h"
 #include "sqlgateway/server/worker/wire.h"
@@ -239,6 +240,12 @@ Work Session::NewWork(const std::string& text, std::span<const engine::Parameter
   Work work{{engine_, catalog_, names_, transaction_, state_.user, std::to_string(SecureRandom64()), parameters}, state_, text};
   work.is_statement = true;
   work.lookup = &lookup_;
+  if (!text.empty()) {
+    const Language language = IsHiveSession(state_) ? Language::kHive : Language::kPostgres;
+    work.statement_for_log = [sent = batched_text_ != nullptr ? batched_text_ : &text, language] {
+      return StatementForLog(*sent, language);
+    };
+  }
   work.copy_in = CopyFromClient();
   work.begin_copy_out = [this](size_t columns, bool is_binary) {
     channel_.Send('H', CopyResponse(columns, is_binary));
@@ -441,6 +448,7 @@ Result<Outcome> Session::AnalyzeAndRun(Work& work, const dialect::Statement& sta
 }
 
 Result<Outcome> Session::Dispatch(Work& work, const dialect::Statement& statement) {
+  work.command = CommandOf(statement);
   if ((ChangesData(statement.body) || ChangesObjects(statement.body)) && SettingOf(state_, "transaction_read_only") == "on")
     return Refuse(sqlstate::kReadOnly, "cannot execute " + statement.tag + " in a read-only transaction");
   if (const auto* set = std::get_if<dialect::Set>(&statement.body); set != nullptr && IsTransactionMode(set->name)) {

@@ -131,6 +131,8 @@ class Session {
   void SendNotices(Work& work);
   CopyIn CopyFromClient();
 
+  // While the rows of an InsertBatch run as one statement, this is the text that the client has sent.
+  const std::string* batched_text_ = nullptr;
   engine::Engine& engine_;
   catalog::Catalog& catalog_;
   warehouse::NameResolver& names_;

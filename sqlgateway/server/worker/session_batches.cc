@@ -67,7 +67,10 @@ Status Session::InsertTogether(const InsertBatch& batch, std::span<const InsertB
     arrays[i] = {BinaryArrayOf(rows, i, element), types::ClientOid(types::ArrayOf({element})), true};
   }
   TUSK_ASSIGN(const std::vector<StatementPtr> together, Parse(dialect::InsertOfArrays(batch.insert(), casts)));
-  return Execute(together.at(0), arrays, false).status();
+  batched_text_ = &batch.text();
+  Status inserted = Execute(together.at(0), arrays, false).status();
+  batched_text_ = nullptr;
+  return inserted;
 }
 
 }  // namespace tusk::sql::worker

@@ -150,7 +150,7 @@ Result<Outcome> Session::ExecutePrepared(Work& work, const dialect::Execute& exe
   if (parameters.size() != execute.arguments.size())
     return Refuse(sqlstate::kSyntaxError, "wrong number of parameters for prepared statement \"" + execute.name + "\"");
   if (!parameters.empty()) TUSK_TRY(EvaluateArguments(work, *statements[0], execute.arguments, &parameters));
-  Work inner = NewWork(work.text, parameters);
+  Work inner = NewWork(statements[0]->text, parameters);
   auto outcome = AnalyzeAndRun(inner, *statements[0]);
   work.notices.insert(work.notices.end(), inner.notices.begin(), inner.notices.end());
   return outcome;

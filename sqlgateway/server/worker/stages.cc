@@ -5,10 +5,12 @@
 
 #include "common/base/try.h"
 #include "common/process/installation.h"
+#include "mapreduce/protocol/query_arguments.h"
 #include "sqlgateway/execution/jobs/cluster_limits.h"
 #include "sqlgateway/language/dialect/system_names.h"
 #include "sqlgateway/server/worker/session_time.h"
 #include "sqlgateway/server/worker/settings.h"
+#include "sqlgateway/server/worker/statement_texts.h"
 #include "sqlgateway/values/protocol/settings.h"
 
 namespace tusk::sql::worker {
@@ -27,8 +29,14 @@ Result<std::string> FindBatchProgram() {
   return program;
 }
 
-// Everybody may read the names of jobs.
-std::string JobNameFor(const Work& work) { return "SQL of " + work.state.user; }
+// Everybody may read the name of a job, but not its arguments. The tables are known only when the query has been planned.
+mr::JobDescription WithStatement(const Work& work, mr::JobDescription job) {
+  std::vector<std::string> tables;
+  for (const auto& [name, folder] : work.names.read_relations()) tables.push_back(name.name);
+  job.name = QueryJobName(work.command, tables, work.statement_for_log ? work.statement_for_log() : "");
+  job.arguments.emplace_back(mr::kStatementArgument, StatementForJob(work.text));
+  return job;
+}
 
 // The tasks derive their seeds from this one, so setseed() also makes a job repeatable.
 Result<uint64_t> SeedOfSession(Work& work) {
@@ -83,14 +91,14 @@ Result<std::unique_ptr<engine::Rows>> Stages::Run(Work& work, const std::string&
     const double tasks = job.maps + job.reduces;
     control_.SetProgress(tasks == 0 ? 0. : (job.map_progress * job.maps + job.reduce_progress * job.reduces) / tasks);
   };
-  const jobs::RunJob on_cluster = jobs::OnCluster(*client_, binary, JobNameFor(work), news, options->is_stopped);
+  const jobs::RunJob on_cluster = jobs::OnCluster(*client_, binary, "", news, options->is_stopped);
   bool has_run = false;
   auto rows = jobs::RunBatch(FilesFor(work), sql, FinderFor(work), *options,
                              [&](mr::JobDescription job, const jobs::KeepRunning& keep_running) {
                                has_run = true;
                                control_.SetProgress(0.);
                                jobs::LimitShuffleBuffers(config_, job);
-                               return on_cluster(std::move(job), keep_running);
+                               return on_cluster(WithStatement(work, std::move(job)), keep_running);
                              });
   control_.SetProgress(std::nullopt);
   if (rows.ok() || has_run) return rows;
@@ -100,8 +108,11 @@ Result<std::unique_ptr<engine::Rows>> Stages::Run(Work& work, const std::string&
 Result<std::unique_ptr<engine::Rows>> Stages::RunPlan(Work& work, jobs::BatchPlan plan) {
   TUSK_ASSIGN(const std::string binary, FindBatchProgram());
   TUSK_ASSIGN(const jobs::BatchOptions options, OptionsOf(work));
+  const jobs::RunJob on_cluster = jobs::OnCluster(*client_, binary, "", nullptr, options.is_stopped);
   return jobs::RunBatchPlan(FilesFor(work), std::move(plan), options,
-                            jobs::OnCluster(*client_, binary, JobNameFor(work), nullptr, options.is_stopped));
+                            [&](mr::JobDescription job, const jobs::KeepRunning& keep_running) {
+                              return on_cluster(WithStatement(work, std::move(job)), keep_running);
+                            });
 }
 
 Result<uint32_t> Stages::CountScanTasks(Work& work, uint64_t bytes) {

@@ -46,6 +46,8 @@ struct Work : warehouse::Context {
   RemoteDatabases* remote = nullptr;
   // Whether the statement is a whole transaction.
   bool is_alone = false;
+  // Such as "INSERT daily", for the names of its jobs.
+  std::string command{};
 };
 
 struct Outcome {

@@ -46,6 +46,7 @@ struct CommitInfo {
   std::string operation{}, statement{}, user{};
   std::string id{};           // of Commit
   std::string used_tables{};  // as in Change
+  std::string sources{};      // as in Change
   bool operator==(const CommitInfo&) const = default;
 };
 struct Sidecar {  // a file beside a checkpoint, with more of its lines

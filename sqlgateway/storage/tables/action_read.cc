@@ -181,7 +181,10 @@ Result<Action> ReadCommitInfo(const json::object& object) {
   info.id = text(object, "txnId");
   info.used_tables = text(object, "tuskUsedTables");
   const json::value* parameters = Member(object, "operationParameters");
-  if (parameters != nullptr && parameters->is_object()) info.statement = text(parameters->get_object(), "statement");
+  if (parameters != nullptr && parameters->is_object()) {
+    info.statement = text(parameters->get_object(), "statement");
+    info.sources = text(parameters->get_object(), "tuskSources");
+  }
   return Action(std::move(info));
 }
 

@@ -100,7 +100,7 @@ void AppendLine(const CommitInfo& info, std::string* lines) {
   AppendAction("commitInfo", lines, [&](JsonWriter& json) {
     if (info.in_commit_ms) json.Add("inCommitTimestamp", *info.in_commit_ms);
     json.Add("timestamp", info.time_ms, "operation", info.operation);
-    json.Object("operationParameters", [&] { json.AddUnlessEmpty("statement", info.statement); });
+    json.Object("operationParameters", [&] { json.AddUnlessEmpty("statement", info.statement, "tuskSources", info.sources); });
     json.AddUnlessEmpty("userName", info.user, "txnId", info.id, "tuskUsedTables", info.used_tables);
     json.Add("engineInfo", "Tusk/" + std::string(Version()));
   });

@@ -69,6 +69,7 @@ Result<std::string> CommitText(const Change& change, const Author& author, int64
   CommitInfo info{
       .time_ms = now_ms, .operation = change.operation, .statement = change.statement, .user = author.user, .id = author.id};
   info.used_tables = change.used_tables;
+  info.sources = change.sources;
   if (HasInCommitTimes(metadata)) info.in_commit_ms = now_ms;
   AppendLine(info, &lines);  // the first line, where versions tell their time
   if (is_new || protocol != before) AppendLine(protocol, &lines);

@@ -76,6 +76,8 @@ struct Change {
   bool excludes_applications = false;
   // The ids of the other tables that the transaction has used, separated by commas. They are recorded in the log.
   std::string used_tables{};
+  // The relations that the new rows were made from, as JSON for the history.
+  std::string sources{};
 };
 
 // All of them or none. Where others have committed since `base`, the change is put on top if it does not touch what they did: rows that are only added

@@ -7,6 +7,12 @@
 namespace tusk::sql {
 namespace {
 
+// "key" and "token" alone are common names of columns.
+constexpr std::string_view kPasswordKeywords[] = {"password",      "passwd",        "pwd",        "passphrase",   "secret",
+                                                  "identified by", "secret_key",    "secret.key", "access_key",   "access.key",
+                                                  "private_key",   "api_key",       "apikey",     "access_token", "auth_token",
+                                                  "session_token", "session.token", "credentials"};
+
 bool IsKeywordLetter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_'; }
 
 // Returns the letters at `at`, and moves past them.
@@ -56,7 +62,7 @@ size_t FirstSecretValue(std::string_view text) {
 // Finds PASSWORD 'x', password = x and IDENTIFIED BY 'x', also in statements that Tusk does not have. Returns the end of the keyword.
 size_t FindPasswordKeyword(std::string_view lower) {
   size_t first = lower.npos;
-  for (const std::string_view word : {"password", "pwd", "secret", "identified by"}) {
+  for (const std::string_view word : kPasswordKeywords) {
     for (size_t at = lower.find(word); at < first; at = lower.find(word, at + 1)) {
       const std::string_view next = lower.substr(std::min(lower.find_first_not_of(" \t\r\n\"", at + word.size()), lower.size()));
       const auto begins_value = [next](std::string_view start) { return next.starts_with(start); };

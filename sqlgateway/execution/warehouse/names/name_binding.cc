@@ -253,6 +253,8 @@ Result<engine::Found> NameResolver::Resolve(const std::string& schema, const std
     TUSK_TRY(Get({schema, name}).status());  // which names the nearest
     return engine::Found();
   }
+  if (found->is_table() || found->Is(catalog::Definition::Kind::kFiles))
+    read_relations_[{found->schema, found->name}] = found->folder;
   if (found->is_table()) {
     auto rows = RowsOf(*found);
     const bool owner_may = view_ != nullptr && reader_.empty() && view_->owner != reader();
@@ -294,6 +296,7 @@ Result<engine::Found> NameResolver::Earlier(const std::string& schema, const std
   const std::string when = name.substr(at + 1);
   TUSK_ASSIGN(const auto relation, GetTable({schema, name.substr(0, at)}));
   TUSK_TRY(RequireSelect(access_.Of(relation)));
+  read_relations_[{relation.schema, relation.name}] = relation.folder;
   dfs::FileSystem& files = catalog_.files();
   Result<tables::SnapshotPtr> snapshot = tables::SnapshotPtr();
   if (!when.empty() && when.find_first_not_of("0123456789") == when.npos) {

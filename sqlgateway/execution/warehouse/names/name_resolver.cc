@@ -282,6 +282,7 @@ void NameResolver::BeginStatement() {
   read_.clear();
   views_.clear();
   lent_.clear();
+  read_relations_.clear();
   view_path_.clear();
   seen_.clear();
   if (!moved_) {

@@ -94,6 +94,8 @@ class NameResolver {
   Result<tables::SnapshotPtr> ConsistentSnapshot(const catalog::Relation& relation);
   // What ConsistentSnapshot has returned in the last statement, by folder.
   const std::map<std::string, tables::SnapshotPtr>& seen() const { return seen_; }
+  // The tables, also external and foreign ones, that the statement's queries have read by name or through views, with their folders.
+  const std::map<dialect::Name, std::string>& read_relations() const { return read_relations_; }
   void BeginStatement();  // until ForgetMarks
   // Until it ends, ConsistentSnapshot gives each table as it was first seen, whatever the statement has changed since.
   void KeepSnapshots() { keeps_ = true; }
@@ -201,6 +203,7 @@ class NameResolver {
   std::map<std::string, uint64_t> read_;  // by folder: bytes
   bool in_statement_ = false, moved_ = false, keeps_ = false, reads_scales_ = false;
   std::map<std::string, tables::SnapshotPtr> seen_;  // by folder
+  std::map<dialect::Name, std::string> read_relations_;
   const FilesOfUser files_of_;
   AccessControl access_;
   MentionIndex mentions_;

@@ -15,6 +15,7 @@
 #include "sqlgateway/execution/warehouse/properties/partitions.h"
 #include "sqlgateway/execution/warehouse/rows/row_conditions.h"
 #include "sqlgateway/execution/warehouse/sequences.h"
+#include "sqlgateway/execution/warehouse/transactions/commit_origin.h"
 #include "sqlgateway/execution/warehouse/transactions/read_versions.h"
 #include "sqlgateway/storage/tables/added_columns.h"
 #include "sqlgateway/storage/tables/protocol_rules.h"
@@ -260,6 +261,7 @@ void AddChange(Context& context, const Target& target, Written written, std::vec
   TableChange& change =
       context.transaction.Change(target.relation.schema, target.relation.name, target.relation.folder, target.snapshot);
   change.operation = operation;
+  RecordOrigin(context, target.snapshot->metadata, &change);
   if (change.operation != "OPTIMIZE") RetractReadVersions(context.transaction, change);
   change.depends_on_all_rows |= depends;
   // Change files describe a commit only if they describe all of it.
@@ -286,6 +288,7 @@ void ChangeMetadata(Context& context, const Target& target, tables::Metadata met
       context.transaction.Change(target.relation.schema, target.relation.name, target.relation.folder, target.snapshot);
   change.metadata = std::move(metadata);
   change.operation = operation;
+  RecordOrigin(context, target.snapshot->metadata, &change);
   RetractReadVersions(context.transaction, change);
 }
 

@@ -39,6 +39,7 @@ Result<std::vector<tables::Change>> ChangesOf(Context& context) {
                        change.depends_on_all_rows,
                        change.operation == "OPTIMIZE"};
     if (change.replaces_rows && change.base >= 0) one.transactions = {{kReplacedRowsMark, change.base + 1}};
+    one.sources = change.sources;
     one.readded = change.readded;
     one.change_files = change.change_files;
     for (const auto& [path, vector] : change.locked) one.kept.insert(path);

@@ -2,8 +2,7 @@
 
 #include <boost/json.hpp>
 
-#include "common/text/hex.h"
-#include "sqlgateway/storage/tables/uuid.h"
+#include "sqlgateway/execution/warehouse/transactions/commit_origin.h"
 
 namespace tusk::sql::warehouse {
 
@@ -13,10 +12,7 @@ void RecordReadVersions(Context& context, const std::string& view_folder, tables
     if (folder == view_folder) continue;
     TableChange* const own = context.transaction.Find(folder);
     if (own != nullptr && own->base < 0) {
-      // A new table would get its id only at the commit.
-      std::string& id = own->metadata.value().id;
-      if (id.empty()) id = text::UuidText(tables::RandomUuid());
-      versions[id] = 0;
+      versions[IdOfNewTable(own)] = 0;
     } else {
       versions[table->metadata.id] = table->version + (own == nullptr || own->OnlyLocks() ? 0 : 1);
     }

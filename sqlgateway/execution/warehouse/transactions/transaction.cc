@@ -256,7 +256,7 @@ std::string Transaction::Encode() const {
   out.Number(tables_.size());
   for (const TableChange& change : tables_) {
     for (const std::string* text : {&change.schema, &change.name, &change.folder, &change.base_shape, &change.operation,
-                                    &change.statement, &change.table_id})
+                                    &change.statement, &change.table_id, &change.sources})
       out.Text(*text);
     out.Signed(change.base);
     out.Number(change.depends_on_all_rows ? 1 : 0);
@@ -303,7 +303,7 @@ Result<Transaction> Transaction::Decode(std::string_view bytes) {
   for (uint64_t left = in.Number(); left > 0 && in.ok(); --left) {
     TableChange change;
     for (std::string* text : {&change.schema, &change.name, &change.folder, &change.base_shape, &change.operation,
-                              &change.statement, &change.table_id})
+                              &change.statement, &change.table_id, &change.sources})
       *text = in.Text();
     change.base = in.Signed();
     change.depends_on_all_rows = in.Number() == 1;

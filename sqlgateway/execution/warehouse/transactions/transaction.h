@@ -56,6 +56,8 @@ struct TableChange {
   // The id in the base's metadata, by which another table in the same directory is told from it.
   std::string table_id{};
   bool replaces_rows = false;
+  // See commit_origin.h.
+  std::string sources{};
 
   // Whether the transaction has done nothing else to the table.
   bool OnlyLocks() const {

@@ -11,6 +11,7 @@
 #include "sqlgateway/execution/warehouse/properties/field_properties.h"
 #include "sqlgateway/execution/warehouse/properties/model_property.h"
 #include "sqlgateway/execution/warehouse/properties/table_properties.h"
+#include "sqlgateway/execution/warehouse/transactions/commit_origin.h"
 #include "sqlgateway/execution/warehouse/transactions/table_locks.h"
 #include "sqlgateway/language/dialect/writer.h"
 #include "sqlgateway/server/worker/authorize.h"
@@ -279,6 +280,7 @@ Status StoreShape(Work& work, const warehouse::Target& target, NewShape shape) {
   change.replaces_rows |= shape.rewrite;
   if (shape.protocol != target.snapshot->protocol) change.protocol = shape.protocol;
   change.operation = "ALTER TABLE";
+  warehouse::RecordOrigin(work, shape.metadata, &change);
   return warehouse::MarkIfDependent(work, {target.relation.schema, target.relation.name}, shape.metadata);
 }
 

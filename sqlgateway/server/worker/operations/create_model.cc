@@ -93,6 +93,7 @@ Status TrainAndStore(Work& work, const dialect::CreateTable& create) {
 }  // namespace
 
 Result<Outcome> CreateModel(Work& work, const dialect::CreateTable& create, size_t position) {
+  work.command = "CREATE MODEL " + create.name.name;
   const Status created = TrainAndStore(work, create);
   work.stages->control().SetProgress(std::nullopt);
   if (created.ok()) return Outcome{"CREATE MODEL"};

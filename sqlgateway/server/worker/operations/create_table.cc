@@ -17,6 +17,7 @@
 #include "sqlgateway/execution/warehouse/properties/numeric_scales.h"
 #include "sqlgateway/execution/warehouse/properties/table_properties.h"
 #include "sqlgateway/execution/warehouse/transactions/commit.h"
+#include "sqlgateway/execution/warehouse/transactions/commit_origin.h"
 #include "sqlgateway/execution/warehouse/transactions/read_versions.h"
 #include "sqlgateway/language/dialect/model_syntax.h"
 #include "sqlgateway/server/worker/operations/convert_files.h"
@@ -373,6 +374,7 @@ Result<Outcome> CreateRelation(Work& work, const dialect::CreateTable& create, b
   change.metadata = metadata;
   change.protocol = protocol;
   change.operation = create.source ? "CREATE TABLE AS SELECT" : "CREATE TABLE";
+  warehouse::RecordOrigin(work, metadata, &change);
   if (location.empty()) TUSK_TRY(RestrictNewRelation(work, schema, create.name.name, catalog::ObjectType::kTable, folder));
   TUSK_TRY(warehouse::MarkIfDependent(work, table, metadata));
   if (create.source || create.partition_of) work.names.HideFromSearchPath(table);
@@ -382,6 +384,8 @@ Result<Outcome> CreateRelation(Work& work, const dialect::CreateTable& create, b
   const warehouse::Target target{{schema, create.name.name, 1, work.state.user, 0755, folder}, std::move(made)};
   TUSK_ASSIGN(warehouse::Written written, WriteQueryResult(work, target, *source));
   const uint64_t rows = written.rows;
+  // A query without rows adds no change, but it has sources.
+  if (rows == 0) warehouse::RecordOrigin(work, metadata, work.transaction.Find(folder));
   warehouse::AddChange(work, target, std::move(written), {}, "CREATE TABLE AS SELECT");
   if (!create.view_text.empty() && !continuous) {
     warehouse::RecordReadVersions(work, folder, &metadata);

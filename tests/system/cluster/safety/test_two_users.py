@@ -308,9 +308,12 @@ class Tables(TwoUsers):
 
     def test_a_query_that_runs_as_a_job(self):
         self.assertEqual(cluster.sql("ann", "SET tusk.mode = batch", f"SELECT min(note) FROM notes WHERE note = '{SECRET}'"), SECRET)
-        job = listed_job("SQL of ann", "bob")
+        listed = json.loads(cluster.tusk("job", "list", "--all", "--json", user="bob"))
+        job = next(job for job in listed if job["name"].startswith("SQL: SELECT from notes #"))
         self.assertEqual(job["user"], "ann")
         self.assert_private_command("job", "status", job["id"], shows="SUCCEEDED")
+        for command in ("status", "history"):
+            self.assert_private_command("job", command, job["id"])
         self.assertIn("42501", cluster.psql("bob", "SET tusk.mode = batch", "SELECT min(note) FROM notes").stderr)
         self.assert_bob_finds_nothing()
 

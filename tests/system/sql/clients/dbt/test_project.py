@@ -31,3 +31,5 @@ class TestProject:
                 assert project.run_sql(f"select customer, round(total, 2)::text from {{schema}}.{model} order by 1", fetch="all") == expected
         relations = "select relname from pg_class where relnamespace = '{schema}'::regnamespace and relkind <> 'i' order by 1"
         assert [name for (name,) in project.run_sql(relations, fetch="all")] == ["kept", "merged", "orders", "report", "staged", "totals"]
+        sources = "select relname, source_name from pg_table_sources where schemaname = '{schema}' order by 1"
+        assert project.run_sql(sources, fetch="all") == [("merged", "orders"), ("totals", "orders")]
