@@ -50,7 +50,8 @@ constexpr char kPrivilegesSql[] = R"(
   ORDER BY 1, 4 NULLS FIRST, 2)";
 
 constexpr char kVersionsSql[] = R"(
-  SELECT version, committed_at AS time, (extract(epoch FROM committed_at) * 1000)::bigint AS time_ms, operation, usename AS "user"
+  SELECT version, committed_at AS time, (extract(epoch FROM committed_at) * 1000)::bigint AS time_ms, operation, usename AS "user",
+    statement
   FROM pg_catalog.pg_table_versions WHERE relid = $1::oid ORDER BY 1 DESC)";
 
 Result<json::array> QueryObjects(GatewayConnection& connection, const std::string& statement,

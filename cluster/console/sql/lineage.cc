@@ -17,6 +17,8 @@ constexpr std::pair<const char*, const char*> kLineageQueries[] = {
     {"sources", R"(
       SELECT schemaname AS schema, relname AS name, is_table, source_schema, source_name, source_location
       FROM pg_catalog.pg_relation_sources)"},
+    {"table_sources", R"(
+      SELECT schemaname AS schema, relname AS name, source_schema, source_name, version FROM pg_catalog.pg_table_sources)"},
     {"continuous_views", "SELECT schemaname AS schema, matviewname AS name, state, error FROM pg_catalog.pg_continuous_views"},
     {"subscriptions", "SELECT subname AS name, state, error, lag_ms FROM pg_catalog.pg_stat_subscription"},
     {"subscribed_tables", R"(

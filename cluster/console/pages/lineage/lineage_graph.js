@@ -37,6 +37,7 @@ export class Graph {
     for (const flow of flows?.flows ?? []) this.#addFlow(flow);
     for (const stream of streams?.streams ?? []) this.#addStream(stream);
     for (const entry of ingest?.tables ?? []) this.#addIngest(entry);
+    for (const row of sql?.table_sources ?? []) this.#addTableSource(row);
     const paths = [...this.nodes.values()].filter((node) => node.kind === 'path');
     const written = paths.filter((node) => node.inputs.size > 0), read = paths.filter((node) => node.outputs.size > 0);
     for (const [from, to] of overlappingPaths(written, read)) connect(from, to);
@@ -83,6 +84,13 @@ export class Graph {
       Object.assign(this.table(view), { kind: 'continuous view' },
         view.state === null ? condition('unknown', 'Only its owner may see whether it runs.') : condition(view.state, view.error));
     }
+  }
+
+  // What a flow's statement has read is already drawn through the flow.
+  #addTableSource(row) {
+    const table = this.table(row), source = this.table({ schema: row.source_schema, name: row.source_name });
+    (table.sourceVersions ??= new Set()).add(Number(row.version));
+    if (![...table.inputs].some((one) => one.kind === 'flow' && one.inputs.has(source))) connect(source, table);
   }
 
   #addSubscriptions({ subscriptions, subscribed_tables: tables }) {

@@ -28,7 +28,7 @@ export function verdictOfAll(nodes, isComplete) {
 export function verdictOf(upstream, isComplete, mayHaveGaps) {
   const causes = upstream.filter((node) => weightOf(node) > 0).reverse();
   if (causes.length > 0 || !isComplete) return causeNotes(causes);
-  if (upstream.length === 1) return note('advice', 'Nothing that you may see feeds it.', 'The graph does not show the statements and jobs of clients.');
+  if (upstream.length === 1) return note('advice', 'Nothing that you may see feeds it.', 'The graph does not show what clients load, or what their jobs write.');
   const sources = upstream.filter((node) => node.inputs.size === 0).slice(0, kMaxCauses);
   return note(mayHaveGaps ? 'advice' : 'good', 'Nothing on its path fails or is behind.',
     mayHaveGaps && 'But the graph may lack a flow or a stream that feeds it; see below.', ...sources.map((node) => ['It begins with ', link(node), freshnessOf(node) && `: ${freshnessOf(node)}`, '.']));
@@ -39,6 +39,18 @@ export function summaryOf(node) {
   const how = ms === node.changedMs && [operation && `, by ${operation}`, user && ` of ${user}`];
   return h('p', { class: 'summary' }, `The ${node.kind} `, node.href ? h('a', { href: node.href }, node.name) : node.name,
     node.changedMs ? [` last changed ${ago(node.changedMs)}, at `, moment(node.changedMs), how] : freshnessOf(node) && `: ${freshnessOf(node)}`, '. ', node.gap);
+}
+
+// Shows the statements of the table's last change, and of the commits that have read its sources. `versions` has the newest first.
+export function statementsOf(node, versions) {
+  const shown = new Map();
+  for (const commit of versions) {
+    const version = Number(commit.version), counts = version === node.change.version || node.sourceVersions?.has(version);
+    if (counts && commit.statement && !shown.has(commit.statement)) shown.set(commit.statement, commit);
+  }
+  return shown.size > 0 && h('section', { class: 'statements', 'aria-label': 'Statements' }, h('h2', null, 'Statements'),
+    [...shown.values()].map(({ version, time_ms: ms, user, statement }) => [
+      h('p', { class: 'muted' }, `Version ${version}`, user && ` by ${user}`, ms && [', at ', moment(Number(ms))]), h('pre', null, statement)]));
 }
 
 // Says what the graph may lack.

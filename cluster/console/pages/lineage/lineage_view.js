@@ -5,7 +5,7 @@ import { field, searchForm } from './browsing.js';
 import { drawing } from './lineage_drawing.js';
 import { addFreshness, affectedNodes, isFault, worstFirst } from './lineage_freshness.js';
 import { Graph, parseTableName, reachable } from './lineage_graph.js';
-import { gapsOf, summaryOf, verdictOf, verdictOfAll } from './lineage_verdict.js';
+import { gapsOf, statementsOf, summaryOf, verdictOf, verdictOfAll } from './lineage_verdict.js';
 import { get, post } from './sql_api.js';
 
 const kMaxDrawn = 100, kMaxChecked = 1000;
@@ -65,18 +65,20 @@ async function load() {
   const relations = checked.flatMap((node) => node.relation ?? []);
   const changes = parts.sql && await attempt('The times of changes', () => post('/lineage/changes', { relations }), failures);
   if (changes) addFreshness(checked, changes.relations);
+  const commits = subject?.change && await attempt('The statements', () => get('/catalog/versions', subject.relation), failures);
   const all = [...graph.nodes.values()];
   if (needed.some((node) => !checked.includes(node))) failures.push(note('advice', `Only ${count(kMaxChecked)} objects were checked.`));
   const isComplete = failures.length === 0;
   const first = subject ? [subject, ...upstream.filter(isFault)] : related.filter(isFault).flatMap((node) => [node, ...node.inputs]);
   const drawn = [...new Set([...first, ...related])].slice(0, kMaxDrawn);
   const gaps = gapsOf(all, parts);
-  const empty = query.has('node') ? 'That is no longer in the graph.' : 'There is no view, flow, stream or subscription that you may see.';
+  const empty = query.has('node') ? 'That is no longer in the graph.' : 'There is no derived table, view, flow, stream or subscription that you may see.';
   return [
     subject && summaryOf(subject),
     notes(failures, subject ? verdictOf(upstream, isComplete, gaps.length > 0) : verdictOfAll(related, isComplete)),
     related.length > drawn.length && h('p', { class: 'muted' }, `These are ${drawn.length} of ${count(related.length)} objects. Search to see others.`),
     drawn.length > 0 ? drawing(drawn, { subject, affected: affectedNodes(all) }) : isComplete && h('p', { class: 'muted' }, empty),
+    commits && statementsOf(subject, commits.versions),
     gaps,
   ];
 }

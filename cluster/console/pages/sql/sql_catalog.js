@@ -32,12 +32,14 @@ async function sampleRows(relation) {
     h('p', { class: 'muted' }, h('small', null, 'Up to 100 rows, in no particular order.')), gridWithTools('Sample rows', columns, rows, rows.length === 100));
 }
 
+const statementCell = (statement) => h('details', { class: 'sql-statement' }, h('summary', null, statement.split(/\s+/, 2).join(' ')), h('pre', null, statement));
+
 async function versionList(relation) {
   const { versions } = await get('/catalog/versions', relation);
   if (versions.length === 0) return nothing('Only tables with a Delta log have versions.');
   const query = (version) => openInEditor(selectFrom({ ...relation, name: `${relation.name}@${version}` }));
-  return h('div', null, table('Versions', ['Version', 'Time', 'Operation', 'User', ['Editor', 'n']], versions.map(({ version, time_ms: ms, operation, user }) => [
-    version, ms && time(Number(ms)), operation, user, h('button', { class: 'plain', 'aria-label': `Query version ${version}`, onclick: () => query(version) }, 'Query')])),
+  return h('div', null, table('Versions', ['Version', 'Time', 'Operation', 'User', 'Statement', ['Editor', 'n']], versions.map(({ version, time_ms: ms, operation, user, statement }) => [
+    version, ms && time(Number(ms)), operation, user, statement && statementCell(statement), h('button', { class: 'plain', 'aria-label': `Query version ${version}`, onclick: () => query(version) }, 'Query')])),
   Number(versions.at(-1).version) > 0 && nothing('Older versions are not listed.'));
 }
 

@@ -15,16 +15,17 @@ function operatorNode({ name, table, rows, ms, failed, estimated_rows: estimate,
   };
 }
 
+const titleOf = ({ name, title }) => title || `Stage ${name}`;
 const tasksOf = ({ tasks, tasks_reported: reported }) => (reported > 0 && reported < tasks ? `figures of ${reported} of ` : '') + many(tasks, 'task');
 
 // A stage can feed several others. It is drawn in full below the first of them.
 function stageNodes(stages) {
   const drawn = new Set();
   const nodeOf = (stage) => {
-    if (drawn.has(stage)) return { title: `Stage ${stage.name}`, subtitle: 'the same output again', details: [], children: [], stage, repeated: true };
+    if (drawn.has(stage)) return { title: titleOf(stage), subtitle: 'the same output again', details: [], children: [], stage, repeated: true };
     drawn.add(stage);
     return {
-      title: `Stage ${stage.name}`, subtitle: tasksOf(stage), rows: stage.rows, ms: stage.ms, failed: stage.failed, stage,
+      title: titleOf(stage), subtitle: `${stage.name}, ${tasksOf(stage)}`, rows: stage.rows, ms: stage.ms, failed: stage.failed, stage,
       details: [['Tasks', count(stage.tasks)], ['Error', stage.error], ['SQL', h('code', null, stage.sql)]],
       children: stages.filter(({ name }) => stage.inputs.includes(name)).map(nodeOf),
     };

@@ -86,6 +86,24 @@ test('compaction makes a table no fresher, and a view shows its definition only 
   assert.match(await other.getByRole('alert').textContent(), /permission denied/);
 });
 
+test('a table shows its statement, and those of its sources that the viewer may read', async (session) => {
+  sqlAs('ann', `CREATE TABLE buys AS SELECT 1 AS n; CREATE TABLE margins AS SELECT 2 AS m; REVOKE ALL ON margins FROM PUBLIC;
+    CREATE VIEW staged AS TABLE buys; BEGIN; CREATE TABLE profit__dbt_tmp AS\n  SELECT n * m AS "${kMarkup}", 'hush'::text AS note\n  FROM staged, margins;
+    ALTER TABLE profit__dbt_tmp RENAME TO profit; COMMIT; INSERT INTO profit VALUES (5, 'hush')`);
+  const page = await reopenAs(session, 'ann', '/lineage?name=profit');
+  assert.deepEqual(await edges(page), ['public.buys > public.profit', 'public.margins > public.profit']);
+  const statements = ['INSERT INTO profit VALUES (?, ?)', `CREATE TABLE profit__dbt_tmp AS\n  SELECT n * m AS "${kMarkup}", ?::text AS note\n  FROM staged, margins`];
+  assert.deepEqual(await page.locator('.statements pre').allTextContents(), statements);
+  assert.equal(await page.locator('main img').count(), 0);
+  await assertReadable(page, 'lineage-statements');
+  await visit(page, '/tables?name=profit');
+  await showTab(page, 'Versions');
+  await page.locator('summary', { hasText: 'CREATE TABLE' }).click();
+  assert.deepEqual(await page.locator('main pre').allTextContents(), statements);
+  await assertReadable(page, 'versions');
+  assert.deepEqual(await edges(await reopenAs(session, 'bob', '/lineage?name=profit')), ['public.buys > public.profit']);
+});
+
 test('a materialized view is judged by what it has read', async (session) => {
   const page = await reopenAs(session, 'ann', '/lineage');
   const expect = async (name, script, state) => {

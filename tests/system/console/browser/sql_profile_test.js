@@ -1,6 +1,7 @@
 // Query profiles: operators, stages and failures.
 'use strict';
 const assert = require('node:assert/strict');
+const { assertReadable } = require('./console_harness.js');
 const { assertAccessible, test } = require('./harness.js');
 const { openAs, run, showTab, sqlAs } = require('./sql_harness.js');
 
@@ -37,12 +38,16 @@ test('a query that runs as a job shows its stages, their operators, and the stag
   const page = await openAs(session, 'ann', '/sql');
   assert.equal(await run(page, 'SET tusk.mode = batch; SELECT k, count(*) FROM readings GROUP BY k'), 'done');
   await showTab(page, 'Profile');
-  await graph(page, 'stages').getByRole('button', { name: /Stage x0.* rows [\d.]+ m?s/ }).click();
+  await graph(page, 'stages').getByRole('button', { name: /^scan readings, aggregate .*x0, .* rows [\d.]+ m?s/ }).click();
   await graph(page, 'operators').getByRole('button', { name: /Scan.* 3,000 rows/ }).waitFor();
   await assertAccessible(page, 'stages');
   assert.equal(await run(page, 'SELECT k, sum(1 / (n - 5)) FROM readings GROUP BY k'), 'failed');
-  await graph(page, 'stages').getByRole('button', { name: /Stage x0 failed/ }).waitFor();
+  await graph(page, 'stages').getByRole('button', { name: /^scan readings, aggregate failed/ }).waitFor();
   const job = await page.getByRole('link', { name: /^job_/ }).textContent();
   await page.getByRole('link', { name: job }).click();
   await page.getByRole('heading', { level: 1, name: job }).waitFor();
+  assert.match(await page.getByRole('heading', { level: 1 }).textContent(), /^SQL: SELECT from readings #/);
+  assert.equal(await page.locator('pre.statement').textContent(), 'SELECT k, sum(1 / (n - 5)) FROM readings GROUP BY k');
+  await page.getByRole('row', { name: /^x0 \(scan readings, aggregate\) 0 of 1 done/ }).waitFor();
+  await assertReadable(page, 'query-job');
 });
