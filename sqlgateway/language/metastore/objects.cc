@@ -9,6 +9,7 @@ namespace tusk::sql::metastore {
 namespace {
 
 constexpr int kUserPrincipal = 1;
+constexpr char kCatalogName[] = "hive";
 
 ThriftValue Integer(int number) { return ThriftValue::Number(ThriftType::kI32, number); }
 ThriftValue UnlessEmpty(const std::string& text) { return text.empty() ? ThriftValue() : ToThrift(text); }
@@ -67,20 +68,27 @@ ThriftValue ToThrift(const Database& database) {
                    {},
                    ToThrift(database.owner),
                    Integer(kUserPrincipal),
-                   ThriftValue::Binary("hive")});
+                   ThriftValue::Binary(kCatalogName)});
 }
 
 ThriftValue ToThrift(const Table& table) {
   ThriftValue value = StructOf({ToThrift(table.name), ToThrift(table.database), ToThrift(table.owner), Integer(0), Integer(0),
                                 Integer(0), StorageValue(table.storage), ToThrift(table.partition_keys), MapOf(table.parameters),
                                 UnlessEmpty(table.original_text), UnlessEmpty(table.expanded_text), ToThrift(table.type)});
-  value.Set(17, ThriftValue::Binary("hive"));
+  value.Set(17, ThriftValue::Binary(kCatalogName));
   return value;
 }
 
 ThriftValue ToThrift(const Partition& partition) {
-  return StructOf({ToThrift(partition.values), ToThrift(partition.database), ToThrift(partition.table), Integer(0), Integer(0),
-                   StorageValue(partition.storage), MapOf(partition.parameters)});
+  return StructOf({ToThrift(partition.values),
+                   ToThrift(partition.database),
+                   ToThrift(partition.table),
+                   Integer(0),
+                   Integer(0),
+                   StorageValue(partition.storage),
+                   MapOf(partition.parameters),
+                   {},
+                   ThriftValue::Binary(kCatalogName)});
 }
 
 void ObjectReader::Fail(std::string message) {
@@ -99,7 +107,8 @@ void ObjectReader::Refuse(const ThriftValue& value, std::string_view what) {
 }
 
 void ObjectReader::CheckCatalog(std::string_view name) {
-  if (!name.empty() && !text::EqualsIgnoreCase(name, "hive")) Fail("the only catalog is hive; remove metastore.catalog.default");
+  if (!name.empty() && !text::EqualsIgnoreCase(name, kCatalogName))
+    Fail("the only catalog is hive; remove metastore.catalog.default");
 }
 
 void ObjectReader::Read(const ThriftValue& value, std::string* text) {

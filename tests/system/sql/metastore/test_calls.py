@@ -14,6 +14,7 @@ from pymetastore.hive_metastore.ttypes import (
     MetaException,
     NoSuchObjectException,
 )
+from pymetastore.metastore import HMS
 from thrift.Thrift import TApplicationException
 from thrift.transport.TTransport import TFramedTransport
 
@@ -103,6 +104,14 @@ class Calls(MetastoreCase):
         for condition in "n <", "id = 1", 'n = "x"', "s > 1", "n = 1 xor n = 2", "(" * 100_000:
             self.assertRaisesRegex(MetaException, "filter", self.client.get_partitions_by_filter, self.db, "t", condition, -1)
         self.assertEqual(self.client.get_partition_names_ps(self.db, "t", ["", "a/b=%"], -1), [f"n={null}/s=a%2Fb%3D%25"])
+
+    def test_pymetastore_reads_partitions(self):
+        self.client.create_table(text_table(self.db, "t", "n int"))
+        self.client.add_partition(partition(self.db, "t", "1"))
+        metastore = HMS(self.client)
+        self.assertEqual([(one.values, one.cat_name) for one in metastore.get_partitions(self.db, "t")], [(["1"], "hive")])
+        self.assertEqual(metastore.get_partition(self.db, "t", "n=1").cat_name, "hive")
+        self.assertEqual([column.name for column in metastore.get_table(self.db, "t").partition_columns], ["n"])
 
     def test_partitions_are_added_moved_and_dropped(self):
         client, db, root = self.client, self.db, self.directory
