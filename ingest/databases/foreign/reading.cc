@@ -46,6 +46,14 @@ Result<std::vector<TableName>> ChosenTables(Connection& source, const ForeignReq
   return tables;
 }
 
+// As with postgres_fdw, a table is imported even if the login may not read it. Its row type has the columns, and needs no privilege.
+Result<std::vector<Column>> ColumnsToImport(Connection& source, const TableName& table) {
+  if (source.driver() == Driver::kPostgres)
+    return source.DescribeColumns(FormatSql("(SELECT (NULL::{}).*) AS described", source.TableArgument(table)));
+  TUSK_ASSIGN(TableDescription description, source.Describe(table));
+  return std::move(description.columns);
+}
+
 Result<Selection> SelectionOf(Connection& source, const ForeignRequest& request) {
   const TableName table{request.table.schema, request.table.name};
   Selection selection{source.Table(table), {}};
@@ -99,9 +107,9 @@ Result<std::vector<std::string>> DescribeTables(const Address& address, const Fo
   TUSK_ASSIGN(const std::vector<TableName> tables, ChosenTables(*source, request));
   std::vector<std::string> descriptions;
   for (const TableName& table : tables) {
-    TUSK_ASSIGN(const TableDescription description, source->Describe(table));
+    TUSK_ASSIGN(const std::vector<Column> columns, ColumnsToImport(*source, table));
     std::vector<std::string> texts{table.name};
-    for (const Column& column : description.columns) texts.insert(texts.end(), {column.name, column.type});
+    for (const Column& column : columns) texts.insert(texts.end(), {column.name, column.type});
     descriptions.push_back(sql::remote::EncodeTexts(texts));
   }
   return descriptions;

@@ -67,6 +67,16 @@ class Foreign(unittest.TestCase):
     def await_no_sessions(self):
         wait_until(lambda: not self.source.query("SELECT 1 FROM pg_stat_activity WHERE application_name = 'tusk'"), "the connections to end")
 
+    def test_a_schema_with_a_table_that_the_login_may_not_read_is_imported(self):
+        self.source.query(f"""CREATE SCHEMA partly; CREATE TABLE partly.orders AS SELECT 1 AS id; CREATE TABLE partly.salaries (n numeric(8,2));
+            CREATE USER clerk PASSWORD '{PASSWORD}'; GRANT USAGE ON SCHEMA partly TO clerk; GRANT SELECT ON partly.orders TO clerk""")
+        self.rows(f"CREATE SERVER limited {SERVER}", f"CREATE USER MAPPING FOR CURRENT_USER SERVER limited OPTIONS (user 'clerk', password '{PASSWORD}')",
+                  "CREATE SCHEMA partly", "IMPORT FOREIGN SCHEMA partly FROM SERVER limited INTO partly")
+        self.addCleanup(self.rows, "DROP SERVER limited CASCADE")
+        self.assertEqual(self.rows("TABLE partly.orders"), ["1"])
+        self.assert_as_at_source("SELECT format_type(atttypid, atttypmod) FROM pg_attribute WHERE attrelid = 'partly.salaries'::regclass AND attnum > 0")
+        self.assertIn("permission denied", self.error("TABLE partly.salaries"))
+
     @pytest.mark.ci
     def test_statements_and_catalogs_answer_as_postgres_fdw_does(self):
         self.source.query("CREATE DATABASE oracle")
