@@ -14,7 +14,7 @@ tusk_library(ingest_databases_follower SOURCES background_copy.cc batch.cc batch
   DEPS tusk::ingest_databases_replicas tusk::sqlgateway_subscription_status)
 tusk_library(ingest_databases_postgres_source
   SOURCES postgres/postgres_snapshot.cc postgres/postgres_source.cc postgres/publication.cc postgres/replication_stream.cc
-    postgres/logged_tables.cc postgres/revision.cc postgres/session.cc
+    postgres/dropped_columns.cc postgres/logged_tables.cc postgres/revision.cc postgres/session.cc
   DEPS tusk::ingest_databases_changes tusk::ingest_databases_drivers tusk::ingest_databases_pgoutput)
 tusk_library(ingest_databases_sources SOURCES open_source.cc requests.cc
   DEPS tusk::ingest_databases_postgres_source tusk::sqlgateway_remote

@@ -112,10 +112,23 @@ Status LoggedTables::Deliver(const Message& message, ChangeSink& sink) {
   if (message.kind == Message::Kind::kTruncate || found == tables_.end()) return OkStatus();
   const PublishedTable& table = found->second;
   Relation& relation = relations_[message.relation];
-  TUSK_ASSIGN(relation.is_checked,
-              Fits(message, table.is_partitioned && root == message.relation ? partition : message.relation, sink));
+  const uint32_t part = table.is_partitioned && root == message.relation ? partition : message.relation;
+  TUSK_ASSIGN(relation.is_checked, Fits(message, part, sink));
+  relation.is_unfit |= !relation.is_checked;
+  if (const auto copy = !relation.is_placed || relation.places ? sink.Followed(table.table.name) : std::nullopt) {
+    if (!relation.is_placed && !table.provenance.omits_changes && table.revision.HasFilesOf(copy->revision))
+      relation.places = PlaceColumnsOfCopy(copy->table, table, relation.columns);
+    relation.is_placed = true;
+    if (relation.places && table.parts.contains(part)) {
+      Message placed = message;
+      placed.row = RowAtPlaces(message.row, *relation.places);
+      placed.old_row = RowAtPlaces(message.old_row, *relation.places);
+      // The sink may change its own description of the table while it takes the row.
+      const SourceTable columns = copy->table;
+      if (UnknownLabels(columns, placed.row).empty()) return DeliverRow(columns, placed, sink);
+    }
+  }
   if (!relation.is_checked) {
-    relation.is_unfit = true;
     sink.CopyAgain(table.table.name);
     return OkStatus();
   }

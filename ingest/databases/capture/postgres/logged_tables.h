@@ -4,10 +4,12 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "ingest/databases/capture/postgres/dropped_columns.h"
 #include "ingest/databases/capture/postgres/publication.h"
 
 namespace tusk::databases::capture {
@@ -27,6 +29,9 @@ class LoggedTables {
     std::vector<pgoutput::RelationColumn> columns{};
     // Whether the columns have been found to fit those in `tables_`, and whether a newer catalog has not helped.
     bool is_checked = false, is_unfit = false;
+    // Whether the columns have been compared with those of the copy, and their places if that has dropped columns.
+    bool is_placed = false;
+    std::optional<LoggedPlaces> places{};
   };
 
   Status ReadCatalog();

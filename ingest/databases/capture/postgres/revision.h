@@ -34,6 +34,8 @@ struct TableRevision {
 
   std::string Text() const;
   bool Continues(std::string_view earlier_text) const;
+  // Whether the other revision has the same files, so that it is of the same table, and that has not been rewritten since.
+  bool HasFilesOf(std::string_view earlier_text) const;
 };
 
 }  // namespace tusk::databases::capture

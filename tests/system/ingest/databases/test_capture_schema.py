@@ -54,6 +54,24 @@ class Schema(CaptureCase):
         self.assert_follows("t")
         self.assertRaisesRegex(psycopg.Error, 'does not (exist|have a column)', self.tusk, "TABLE plain")
 
+    def test_the_history_has_the_versions_around_a_dropped_column(self):
+        self.source("""CREATE TABLE t (id int PRIMARY KEY, unused int, state text); CREATE TABLE heap (LIKE t); ALTER TABLE heap REPLICA IDENTITY FULL;
+            CREATE TABLE swapped (id int PRIMARY KEY, a text, b text); INSERT INTO swapped VALUES (1, 'a', 'b');
+            INSERT INTO t VALUES (1, 0, 'new'); INSERT INTO heap TABLE t""")
+        self.subscribe(", history")
+        self.disable()
+        for state in "paid", "packed":
+            self.source(f"UPDATE t SET state = '{state}'; UPDATE heap SET state = '{state}'")
+        self.source("ALTER TABLE t DROP unused; ALTER TABLE heap DROP unused; ALTER TABLE swapped DROP a; ALTER TABLE swapped RENAME b TO a; ALTER TABLE swapped ADD b text")
+        for state in "sent", "closed":
+            self.source(f"UPDATE t SET state = '{state}'; UPDATE swapped SET b = '{state}'")
+        self.tusk(f"ALTER SUBSCRIPTION {self.name} ENABLE")
+        self.assert_follows("t", "heap", "swapped")
+        states = [("new",), ("paid",), ("packed",), ("sent",), ("closed",)]
+        self.assertEqual(self.tusk("SELECT state FROM t_history ORDER BY valid_from"), states)
+        self.assertEqual(self.tusk("SELECT state FROM heap_history ORDER BY valid_from"), states[:3])
+        self.assertEqual(self.tusk("SELECT DISTINCT a FROM swapped_history"), [("b",)])
+
     def test_a_gap_of_the_history_is_recorded_or_stops_the_table(self):
         self.source("CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 0)")
         self.subscribe(", history")
