@@ -72,6 +72,11 @@ Status LogSnapshot::Begin(const Address& address, const std::vector<TableName>& 
     TUSK_TRY(ExecuteLocking(*guard, "FLUSH TABLES WITH READ LOCK").WithContext("cannot stop the server's commits for a moment"));
   TUSK_TRY(guard->Begin());
   TUSK_ASSIGN(const auto readable, UseTables(*guard, tables));
+  // The log has the values of virtual columns as the writers have computed them.
+  for (const TableName& table : readable) {
+    TUSK_ASSIGN(const bool has_virtual_columns, reader_->HasVirtualColumns(table));
+    if (has_virtual_columns) TUSK_TRY(reader_->UseServerZone());
+  }
   TUSK_TRY(LockTablesWithoutTransactions(address, readable));
   TUSK_ASSIGN(position_.delivered, reader_->is_mariadb() ? BeginOnMariaDb(stops_commits) : BeginOnMySql(stops_commits));
   TUSK_ASSIGN(const auto still_readable, UseTables(*reader_, tables));

@@ -156,6 +156,7 @@ void MysqlConnection::RefuseLocalFiles() {
 
 // The session gets the present offset. In the server's zone itself, the hour in which the clocks go back would be ambiguous.
 Status MysqlConnection::UseServerClock() {
+  is_in_server_zone_ = false;
   TUSK_TRY(Execute("SET time_zone = DEFAULT"));
   TUSK_ASSIGN(const std::string minutes, Value("SELECT TIMESTAMPDIFF(MINUTE, UTC_TIMESTAMP(), NOW())"));
   zone_minutes_ = static_cast<int>(std::strtol(minutes.c_str(), nullptr, 10));
@@ -163,6 +164,20 @@ Status MysqlConnection::UseServerClock() {
   const std::string zone =
       (zone_minutes_ < 0 ? "-" : "+") + std::to_string(hours) + (rest < 10 ? ":0" : ":") + std::to_string(rest);
   return Execute(FormatSql("SET time_zone = {}", TextArgument(zone)));
+}
+
+Status MysqlConnection::UseServerZone() {
+  is_in_server_zone_ = true;
+  return Execute("SET time_zone = DEFAULT");
+}
+
+Result<bool> MysqlConnection::HasVirtualColumns(const TableName& table) {
+  TUSK_ASSIGN(
+      const std::string found,
+      Value(FormatSql("SELECT 1 FROM information_schema.columns WHERE table_name = {} AND table_schema = {} "
+                      "AND extra LIKE '%VIRTUAL%' LIMIT 1",
+                      TextArgument(table.name), table.schema.empty() ? RawSql("DATABASE()") : TextArgument(table.schema))));
+  return !found.empty();
 }
 
 std::string MysqlConnection::TimestampLiteral(std::string_view utc) const {
@@ -275,9 +290,15 @@ Status MysqlConnection::ReadRows(const Selection& selection, const RowHandler& t
   for (const Column& column : selection.columns) {
     const Sql name = NameArgument(column.name);
     list += list.empty() ? "" : ", ";
-    list += zone_minutes_ != 0 && column.source_type == "timestamp"
-                ? FormatSql("coalesce(CONVERT_TZ({}, @@time_zone, '+00:00'), {})", name, name)
-                : MysqlExpression(column, name.sql());
+    if (column.source_type != "timestamp" || (zone_minutes_ == 0 && !is_in_server_zone_)) {
+      list += MysqlExpression(column, name.sql());
+    } else {
+      // UNIX_TIMESTAMP returns the stored instant, even in the hour in which the clocks go back. A zero date stays as it is.
+      list += FormatSql(
+          "CASE WHEN UNIX_TIMESTAMP({}) > 0 THEN TIMESTAMP '1970-01-01 00:00:00' + INTERVAL UNIX_TIMESTAMP({}) SECOND "
+          "ELSE {} END",
+          name, name, name);
+    }
     conversions.push_back(ChooseMysqlConversion(column));
   }
   TUSK_ASSIGN(const Reply reply, Send(SelectStatement(list.empty() ? "1" : list, selection)));

@@ -35,6 +35,10 @@ class MysqlConnection final : public Connection {
   void RefuseLocalFiles();
   // Makes now() the server's local time, for its defaults, triggers and views. ReadRows and Literal still have UTC.
   Status UseServerClock();
+  // Takes the server's time zone with its rules for past times. ReadRows still has UTC, but Literal must not be used afterwards.
+  Status UseServerZone();
+  // The server computes such a column whenever it is read, in the reader's time zone.
+  Result<bool> HasVirtualColumns(const TableName& table);
   // Returns an expression for a TIMESTAMP column, of a time in UTC without an offset.
   std::string TimestampLiteral(std::string_view utc) const;
 
@@ -48,6 +52,7 @@ class MysqlConnection final : public Connection {
   std::unique_ptr<MYSQL, decltype(&mysql_close)> handle_;
   uint64_t zero_dates_ = 0;
   int zone_minutes_ = 0;
+  bool is_in_server_zone_ = false;
 };
 
 }  // namespace tusk::databases

@@ -67,7 +67,8 @@ Result<std::unique_ptr<MysqlConnection>> OpenMysqlReader(const Address& address,
         reader->Value(FormatSql("SELECT table_type FROM information_schema.tables WHERE table_name = {} AND table_schema = {}",
                                 reader->TextArgument(table.name),
                                 table.schema.empty() ? RawSql("DATABASE()") : reader->TextArgument(table.schema))));
-    if (kind == "VIEW") TUSK_TRY(reader->UseServerClock());
+    TUSK_ASSIGN(const bool has_virtual_columns, reader->HasVirtualColumns(table));
+    if (kind == "VIEW" || has_virtual_columns) TUSK_TRY(reader->UseServerClock());
   }
   return reader;
 }

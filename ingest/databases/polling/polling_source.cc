@@ -5,6 +5,7 @@
 #include <thread>
 
 #include "common/base/try.h"
+#include "ingest/databases/drivers/mysql_connection.h"
 #include "ingest/databases/polling/table_poller.h"
 
 namespace tusk::databases::polling {
@@ -41,6 +42,14 @@ std::string RevisionOf(const Result<PolledTable>& table) {
   return revision;
 }
 
+// MySQL computes a virtual column in the reader's time zone, which must then be the server's, as it is for an import.
+Status UseClockOfVirtualColumns(Connection& connection, const capture::TableName& table) {
+  auto* const mysql = dynamic_cast<MysqlConnection*>(&connection);
+  if (mysql == nullptr) return OkStatus();
+  TUSK_ASSIGN(const bool has_virtual_columns, mysql->HasVirtualColumns({table.schema, table.name}));
+  return has_virtual_columns ? mysql->UseServerClock() : OkStatus();
+}
+
 // Each table is read by one query, at its own time. Polls read again whatever changes after the position.
 class PolledSnapshot final : public capture::SourceSnapshot {
  public:
@@ -58,6 +67,7 @@ class PolledSnapshot final : public capture::SourceSnapshot {
     const FollowedTable& table = tables_.at(copy.name);
     // A connection is of no use after an error, which stops only this table.
     TUSK_ASSIGN(const auto reader, Connect(address_));
+    TUSK_TRY(UseClockOfVirtualColumns(*reader, copy.name));
     return reader->ReadRows(table.description->selection, [&](Row row) {
       table.poller->OnCopiedRow(*table.description, row);
       return take(ValuesOfRow(row));
@@ -102,6 +112,7 @@ class PollingSource final : public capture::ChangeSource {
     for (auto& [name, table] : tables_) {
       if (std::ranges::count(names, name) == 0) continue;
       TUSK_TRY(DescribeAgain(name, table));
+      TUSK_TRY(UseClockOfVirtualColumns(*connection_, name));
       if (table.description.ok()) TUSK_TRY(table.poller->BeforeCopy(*connection_, *table.description));
     }
     delivered_position_ = Position();
@@ -177,6 +188,7 @@ class PollingSource final : public capture::ChangeSource {
       const size_t point = name.find('.');
       tables_[{point == name.npos ? default_schema : name.substr(0, point), name.substr(point + 1)}].poller = MakePoller("");
     }
+    for (const auto& [name, table] : tables_) TUSK_TRY(UseClockOfVirtualColumns(*connection, name));
     connection_ = std::move(connection);
     return OkStatus();
   }

@@ -59,6 +59,16 @@ class Binlog(BinlogCase):
         self.assert_never_copied("keyed", "heap", "emptied")
         self.assertEqual(self.rows("SELECT v FROM doubles"), ["7"] * 3)
 
+    def test_a_virtual_column_is_computed_in_the_zone_of_the_server(self):
+        rows = "('2026-01-02 03:00:00.25'), ('0000-00-00'), (NULL)"
+        self.write(f"SET sql_mode = ''; CREATE TABLE t (id serial PRIMARY KEY, at timestamp(2) NULL, hours int AS (hour(at)) VIRTUAL); INSERT INTO t (at) VALUES {rows}")
+        self.subscribe()
+        self.write(f"SET sql_mode = ''; INSERT INTO t (at) VALUES {rows}")
+        self.catch_up()
+        self.assertEqual(self.rows("SELECT at, hours FROM t WHERE at IS NOT NULL"), ["2026-01-01 18:00:00.25+00|3"] * 2)
+        self.assertEqual(self.rows("SELECT count(*) FROM t WHERE at IS NULL"), ["4"])
+        self.cluster.tusk("verify", "--subscription", self.name)
+
     def test_hidden_and_generated_columns_are_followed(self):
         hidden = "INDEX ((a + 1))" if IS_MYSQL else "UNIQUE (b)"
         self.write(f"CREATE TABLE t (a int, b text, v int AS (a * 2) VIRTUAL, s int AS (a * 3) STORED, i int INVISIBLE DEFAULT 5, {hidden})")
