@@ -97,6 +97,28 @@ class Polling(unittest.TestCase):
                 server.query("ALTER TABLE timed ADD COLUMN z int DEFAULT 7")
                 self.await_equal(server, f"SELECT id, z FROM {schema}.timed ORDER BY id")
 
+    def test_a_future_time_among_local_times_west_of_utc_hides_nothing(self):
+        def local_time(hours_ahead):
+            return time.strftime("'%Y-%m-%d %H:%M:%S'", time.gmtime(time.time() + (hours_ahead - 8) * 3600))
+        for (schema, server), kind in zip(self.servers.items(), ("timestamp", "datetime"), strict=True):
+            with self.subTest(schema):
+                wrong = local_time(5)
+                server.query(f"CREATE TABLE western (id int PRIMARY KEY, v int, at {kind}); INSERT INTO western VALUES (1, 0, {local_time(-1)}), (2, 0, {wrong})")
+                name = self.subscribe(server, "western", "check_column = 'at', overlap = '200ms'")
+                status = f"FROM pg_stat_subscription WHERE subname = '{name}'"
+                wait_until(lambda status=status, wrong=wrong: wrong[1:-1] in self.cluster.sql(USER, f"SELECT latest_end_lsn {status}"), "the position to advance")
+                server.query(f"UPDATE western SET v = 1, at = {local_time(0)} WHERE id = 1; INSERT INTO western VALUES (3, 0, {local_time(0)})")
+                self.await_equal(server, f"SELECT id, v FROM {schema}.western ORDER BY id")
+                wait_until(lambda status=status: self.cluster.sql(USER, f"SELECT changes {status}").strip() == "2", "each change to be counted once")
+
+    def test_a_virtual_column_is_computed_in_the_zone_of_the_server(self):
+        self.mariadb.query("CREATE TABLE computed (id int PRIMARY KEY, at timestamp NULL, hours int AS (hour(at)) VIRTUAL); INSERT INTO computed (id, at) VALUES (1, '2026-01-02 03:00')")
+        name = self.subscribe(self.mariadb, "computed", "check_column = 'at'")
+        self.await_equal(self.mariadb, "SELECT id, hours FROM shop.computed")
+        self.mariadb.query("INSERT INTO computed (id, at) VALUES (2, '2026-01-02 04:00')")
+        self.await_equal(self.mariadb, "SELECT id, hours FROM shop.computed ORDER BY id")
+        self.cluster.tusk("verify", "--subscription", name)
+
     def test_changes_within_one_whole_second_arrive(self):
         self.postgres.query("CREATE TABLE coarse (id serial PRIMARY KEY, at timestamptz NOT NULL DEFAULT date_trunc('second', clock_timestamp()))")
         self.subscribe(self.postgres, "coarse", "check_column = 'at', overlap = '500ms'")
