@@ -1,19 +1,19 @@
 #include "ingest/collect/archives.h"
 
 #include <algorithm>
-#include <cctype>
 #include <filesystem>
 #include <map>
 #include <set>
 
 #include "common/compress/xz.h"
 #include "common/text/ascii.h"
+#include "ingest/collect/calendar_names.h"
 
 namespace tusk::collect {
 namespace {
 
 // A placeholder is a NUL, which no path has, and one of these letters. A year must not match the number of a worker.
-constexpr char kShortNumber = 's', kLongNumber = 'l';
+constexpr char kShortNumber = 's', kLongNumber = 'l', kCalendarName = 'c';
 constexpr size_t kLongNumberDigits = 4;
 constexpr size_t kListedArchives = 100;  // of each log
 constexpr auto kForgetSchemeAfter = std::chrono::minutes(10);
@@ -25,24 +25,41 @@ std::string_view WithoutCompression(std::string_view path) {
 
 size_t LeadingDigits(std::string_view text) { return std::min(text.find_first_not_of("0123456789"), text.size()); }
 
+// Returns the length of the name of a month or weekday with which the text begins, or 0. A period after it counts unless an
+// extension follows, because some languages write one after only those names that they abbreviate.
+size_t LeadingCalendarName(std::string_view text) {
+  const size_t letters = LeadingLetters(text);
+  if (!IsCalendarName(text.substr(0, letters))) return 0;
+  const std::string_view rest = text.substr(letters);
+  const bool has_own_period = rest == "." || (rest.starts_with('.') && std::string_view("-_./ ").find(rest[1]) != rest.npos);
+  return letters + (has_own_period ? 1 : 0);
+}
+
 void AppendShape(std::string_view name, std::string* shape) {
   for (size_t at = 0; at < name.size();) {
-    const size_t digits = LeadingDigits(name.substr(at));
-    const bool follows_letter = at > 0 && std::isalpha(static_cast<unsigned char>(name[at - 1])) != 0;
-    const bool is_time_of_day = at > 1 && name[at - 1] == 'T' && text::IsDigit(name[at - 2]);
-    if (digits == 0 || (follows_letter && !is_time_of_day)) {
-      shape->append(name.substr(at, std::max<size_t>(digits, 1)));
-    } else {
+    const std::string_view rest = name.substr(at);
+    const size_t digits = LeadingDigits(rest), letters = LeadingLetters(rest), calendar_name = LeadingCalendarName(rest);
+    const bool is_time_of_day = at > 0 && text::IsDigit(name[at - 1]) && rest.starts_with('T') && letters == 1;
+    if (calendar_name > 0) {
+      shape->append({'\0', kCalendarName});
+      at += calendar_name;
+    } else if (digits > 0) {
       shape->append({'\0', digits < kLongNumberDigits ? kShortNumber : kLongNumber});
+      at += digits;
+    } else {
+      // The digits that end a word belong to it, except in scripts that write dates without separators.
+      const bool takes_digits = letters > 0 && !is_time_of_day && static_cast<unsigned char>(rest[letters - 1]) < 0x80;
+      const size_t kept = std::max<size_t>(letters, 1) + (takes_digits ? LeadingDigits(rest.substr(letters)) : 0);
+      shape->append(rest.substr(0, kept));
+      at += kept;
     }
-    at += std::max<size_t>(digits, 1);
   }
 }
 
 std::string GlobOfShape(std::string_view shape) {
   std::string pattern;
   for (size_t at; (at = shape.find('\0')) != shape.npos; shape.remove_prefix(std::min(at + 2, shape.size())))
-    pattern += EscapeForGlob(shape.substr(0, at)) + "[0-9]*";
+    pattern += EscapeForGlob(shape.substr(0, at)) + (shape.substr(at + 1).starts_with(kCalendarName) ? "*" : "[0-9]*");
   return pattern + EscapeForGlob(shape);
 }
 
@@ -71,9 +88,10 @@ bool HasShape(std::string_view path, std::string_view shape) {
   path = WithoutCompression(path);
   for (size_t at; (at = shape.find('\0')) != shape.npos; shape.remove_prefix(at + 2)) {
     if (at + 1 == shape.size() || !path.starts_with(shape.substr(0, at))) return false;
-    const size_t digits = LeadingDigits(path.substr(at));
-    if (digits == 0 || (digits < kLongNumberDigits) != (shape[at + 1] == kShortNumber)) return false;
-    path.remove_prefix(at + digits);
+    const char kind = shape[at + 1];
+    const size_t length = kind == kCalendarName ? LeadingCalendarName(path.substr(at)) : LeadingDigits(path.substr(at));
+    if (length == 0 || (kind != kCalendarName && (length < kLongNumberDigits) != (kind == kShortNumber))) return false;
+    path.remove_prefix(at + length);
   }
   return path == shape;
 }

@@ -26,7 +26,8 @@ struct ArchiveScheme {
 };
 
 // Returns the path without a compressor's extension, and with a placeholder for each number that may be a counter or part of a
-// date. Numbers that `log` has too, or that end a word as in web2, tell logs apart and are kept. Both paths are canonical.
+// date, and for each name of a month or weekday. Those that `log` has too, and numbers that end a word as in web2, tell logs apart
+// and are kept. Both paths are canonical.
 std::string ShapeOfArchive(const std::string& log, const std::string& archive);
 bool HasShape(std::string_view path, std::string_view shape);
 

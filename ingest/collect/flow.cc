@@ -92,6 +92,11 @@ void Flow::Take() {
 
     std::unique_lock lock(mutex_);
     read_status_ = next.status();
+    if (spool_writer.has_assumed_latin()) {
+      Warn(
+          InvalidArgument("lines that are not UTF-8 have been read as Windows-1252; give the flow their encoding, such as "
+                          "encoding = \"windows-1252\" or \"windows-1250\""));
+    }
     const std::optional<Segment> oldest = spool_->Oldest();
     const bool room_may_come = oldest && oldest->sealed;
     if (next.ok() || room_may_come) worked = begun;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/base/try.h"
 #include "common/base/utf8.h"
 #include "common/text/ascii.h"
 #include "common/text/csv_dialect.h"
@@ -90,6 +91,11 @@ bool BeginsWithHeader(std::string_view text) {
   return !first_line.empty() && !is_digit(first_line[0]);
 }
 
+Status DecodeRecord(std::string_view record, const std::string& encoding, std::string* out) {
+  TUSK_ASSIGN(text::TextDecoder decoder, text::TextDecoder::Make(encoding));
+  return decoder.Decode(record, /*last=*/true, out);
+}
+
 void EndRecord(Batch* batch) {
   batch->lines += '\n';
   ++batch->records;
@@ -158,7 +164,20 @@ void RecordSplitter::AddFields(size_t record_begin, Batch* batch) const {
 }
 
 void RecordSplitter::Add(std::string_view record, Batch* batch) {
+  std::string decoded;
+  if (!batch->encoding.empty() && !IsUtf8(record)) {
+    const Status converted = DecodeRecord(record, batch->encoding, &decoded);
+    if (converted.ok()) {
+      record = decoded;
+    } else if (format_ != Format::kLines) {
+      AppendUnparsed(text::RepairUtf8(WithoutLineEnd(record)), "the line is not " + batch->encoding, batch);
+      AddFields(batch->lines.rfind('\n') + 1, batch);
+      return EndRecord(batch);
+    }
+  }
   if (format_ == Format::kLines) {
+    // A table stores text, whereas a file gets the bytes.
+    batch->has_assumed_latin |= batch->marks_csv_rows && !IsUtf8(record);
     batch->lines += record.substr(0, record.size() - record.ends_with('\n'));
     return EndRecord(batch);
   }
@@ -167,6 +186,7 @@ void RecordSplitter::Add(std::string_view record, Batch* batch) {
   const std::string_view raw = record;
   std::string recoded;
   if (!IsUtf8(record)) record = recoded = text::RepairUtf8(record);
+  batch->has_assumed_latin |= !recoded.empty() && (format_ != Format::kCri || raw.find('\n') == raw.npos);
   const size_t before = batch->lines.size();
   // A container runtime splits long lines by bytes, also within a character, so its parts are joined before they are repaired.
   if (const Status converted = Convert(format_ == Format::kCri ? raw : record, &batch->lines); !converted.ok()) {

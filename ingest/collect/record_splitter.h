@@ -31,6 +31,10 @@ struct Batch {
   uint64_t records = 0;
   uint64_t unparsed = 0;  // of those
   bool marks_csv_rows = false;
+  // If this is not empty, it is the encoding of all records that are not valid UTF-8.
+  std::string encoding{};
+  // Whether a record has been read as Windows-1252 for want of an encoding. Clear keeps this.
+  bool has_assumed_latin = false;
   bool full() const { return lines.size() >= kFullBytes; }
   void Clear() { lines.clear(), records = unparsed = 0; }
 };

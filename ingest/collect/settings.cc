@@ -9,10 +9,20 @@
 #include "common/base/time_text.h"
 #include "common/base/try.h"
 #include "common/base/units.h"
+#include "common/text/encoding.h"
 #include "ingest/client/ingest_client.h"
 
 namespace tusk::collect {
 namespace {
+
+// Records are cut at line feeds before they are decoded.
+Status CheckLineEncoding(const std::string& encoding) {
+  constexpr std::string_view kProbe = "a,\"b\"\n";
+  TUSK_ASSIGN(text::TextDecoder decoder, text::TextDecoder::Make(encoding));
+  std::string decoded;
+  if (!encoding.empty() && decoder.Decode(kProbe, /*last=*/true, &decoded).ok() && decoded == kProbe) return OkStatus();
+  return InvalidArgument("wants an encoding that contains ASCII, such as \"windows-1250\"; UTF-16 is recognized without it");
+}
 
 using config::TomlEntry;
 
@@ -171,6 +181,9 @@ class SettingsParser {
       TUSK_ASSIGN(flow.file_field, TextOf(entry));
     } else if (key == "host_field") {
       TUSK_ASSIGN(flow.host_field, TextOf(entry));
+    } else if (key == "encoding") {
+      TUSK_ASSIGN(flow.encoding, TextOf(entry));
+      TUSK_TRY(CheckLineEncoding(flow.encoding));
     } else if (key == "decimal") {
       TUSK_ASSIGN(const std::string mark, TextOf(entry));
       if (mark != "point" && mark != "comma") return InvalidArgument(R"(wants "point" or "comma")");
@@ -195,9 +208,10 @@ class SettingsParser {
     } else if (key == "spool_bytes") {
       TUSK_ASSIGN(flow.spool_bytes, BytesOf(entry));
     } else {
-      return Unknown(key, {"files", "journal", "syslog", "stdin", "whole_files", "format", "columns", "decimal", "dates", "to",
-                           "table", "ignore_unknown_fields", "roll_bytes", "roll_interval", "spool_bytes", "record_start",
-                           "file_field", "host_field", "archive_dirs"});
+      return Unknown(
+          key, {"files",       "journal",      "syslog",     "stdin",      "whole_files",           "format",     "columns",
+                "decimal",     "dates",        "to",         "table",      "ignore_unknown_fields", "roll_bytes", "roll_interval",
+                "spool_bytes", "record_start", "file_field", "host_field", "archive_dirs",          "encoding"});
     }
     return OkStatus();
   }

@@ -30,6 +30,8 @@ struct FlowSettings {
   Format format = Format::kLines;
   std::vector<std::string> columns;
   StartsRecord record_start{};
+  // The encoding of records that are not valid UTF-8.
+  std::string encoding{};
   // The names of the fields that get the path of the file and the name of this machine, if any.
   std::string file_field{}, host_field{};
   text::Spelling spelling{};  // of the numbers and dates of CSV that goes into a table

@@ -24,6 +24,7 @@ Result<SpoolWriter::Next> SpoolWriter::Step() {
     }
     batch_.Clear();
     batch_.marks_csv_rows = !flow_.table.empty();
+    batch_.encoding = flow_.encoding;
     TUSK_TRY(source_.Read(&batch_));
     waits_ = true;
   }

@@ -25,6 +25,7 @@ class SpoolWriter {
 
   uint64_t records() const { return records_; }
   uint64_t unparsed() const { return unparsed_; }
+  bool has_assumed_latin() const { return batch_.has_assumed_latin; }
 
  private:
   Status StoreBatch();

@@ -145,3 +145,25 @@ def test_a_line_of_any_length_becomes_rows(cluster: LocalCluster) -> None:
     with IngestServer(cluster):
         send_long_line(Collector(cluster, "long_rows", 'files = "log"', columns="(line text)"), mebibytes, 256)
         assert cluster.csv_rows("SELECT count(*), sum(length(line)) FROM long_rows") == [f"{mebibytes + 2},{(mebibytes << 20) + len('!short')}"]
+
+
+def test_an_encoding_is_obeyed_and_an_assumed_one_gets_a_warning(cluster: LocalCluster) -> None:
+    for name, setting, city in ("assumed", "", "Łódź".encode("cp1250").decode("cp1252")), ("stated", 'encoding = "windows-1250"', "Łódź"):
+        collector = Collector(cluster, name, f'files = "app.log"\nformat = "logfmt"\n{setting}')
+        (collector.folder / "app.log").write_bytes("city=Łódź\n".encode("cp1250") + "city=Köln\n".encode())
+        assert ("Windows-1252" in collector.once().stderr) == (not setting)
+        assert records_in(cluster, collector.target) == [{"city": city}, {"city": "Köln"}]
+    assert "contains ASCII" in Collector(cluster, "wide", 'files = "app.log"\nencoding = "utf-16"').once(code=2).stderr
+
+
+def test_whole_generations_of_a_later_month_are_read(cluster: LocalCluster) -> None:
+    collector = Collector(cluster, "monthly", 'files = "app.log"')
+    log = collector.folder / "app.log"
+    log.write_text("first\n")
+    collector.once()
+    for archive, line in ("2026-Dec/app-31Dec2026.log", "second"), ("2027-Jan/app-01Jan2027.log", "third"):
+        (collector.folder / archive).parent.mkdir()
+        log.rename(collector.folder / archive)
+        log.write_text(line + "\n")
+    collector.once()
+    assert sorted(lines_in(cluster, collector.target)) == ["first", "second", "third"]

@@ -194,6 +194,20 @@ TEST(ShapeOfArchive, MatchesOtherDatesAndCountersButNoOtherLogs) {
   EXPECT_FALSE(HasShape("/l/app-2.log", ShapeOfArchive("/l/app.log", "/l/app-20261225.log")));
 }
 
+TEST(ShapeOfArchive, MatchesOtherMonthsAndWeekdaysButNoOtherWords) {
+  const auto matches = [](const std::string& known, const std::string& other) {
+    return HasShape("/l/" + other, ShapeOfArchive("/l/app.log", "/l/" + known));
+  };
+  EXPECT_TRUE(matches("2026-Dec/app-31Dec2026.log.gz", "2027-Jan/app-01Jan2027.log"));
+  EXPECT_TRUE(matches("app-September-1.log", "app-OCTOBER-1.log"));
+  EXPECT_TRUE(matches("app.Sun.1.log", "app.Mon.1.log"));
+  EXPECT_TRUE(matches("app-28-févr.-2026.log", "app-01-mars-2026.log"));
+  EXPECT_TRUE(matches("app-2026年12月.log", "app-2027年1月.log"));
+  EXPECT_FALSE(matches("app-Dec-1.log", "app-debug-1.log"));
+  EXPECT_FALSE(matches("app-error-1.log", "app-Jan-1.log"));
+  EXPECT_FALSE(HasShape("/l/june-1.log", ShapeOfArchive("/l/may.log", "/l/may-1.log")));
+}
+
 TEST(FileSource, GivesEachLineOnceWhereverRotationPutsTheGenerations) {
   // A # stands for a number that grows, and a @ for one that shifts, with 1 as the newest.
   const std::vector<std::string> schemes = {"logs/app-#.log",     "logs/app.@.log",    "logs/2026-#/app-12-#-2026-1.log",
