@@ -37,6 +37,7 @@ Status SheetRows::Begin(std::string_view name, Attributes attributes) {
   if (name == "c") return BeginCell(attributes);
   cell_.has_formula |= name == "f";
   cell_.is_phonetic |= name == "rPh";
+  if (name == "is") cell_.inline_text.emplace();
   if (name != "row") return OkStatus();
   const uint32_t number = ParseIndex(attributes["r"]).value_or(row_.number + 1);
   if (number <= row_.number || number > kMaxSheetRows || !row_.cells.empty())
@@ -64,9 +65,12 @@ Status SheetRows::End(std::string_view name, std::string_view text) {
   is_in_data_ &= name != "sheetData";
   if (!is_in_data_) return OkStatus();
   cell_.is_phonetic &= name != "rPh";
-  if (name == "v" || (name == "t" && !cell_.is_phonetic)) {
+  if (name == "v") {
+    if (cell_.has_value) return Corruption("cell " + CellName(row_.number, column_) + " has two values");
     AppendUnescaped(text, &cell_.value);
     cell_.has_value = true;
+  } else if (name == "t" && cell_.inline_text && !cell_.is_phonetic) {
+    AppendUnescaped(text, &*cell_.inline_text);
   } else if (name == "c") {
     TUSK_ASSIGN(Cell cell, FinishCell());
     cell_ = {};
@@ -77,11 +81,13 @@ Status SheetRows::End(std::string_view name, std::string_view text) {
   } else if (name == "row" && !row_.cells.empty()) {
     rows_.push_back({row_.number, std::exchange(row_.cells, {})});
   }
-  if (held_bytes_ + cell_.value.size() <= kMaxHeldBytes) return OkStatus();
+  if (held_bytes_ + cell_.value.size() + (cell_.inline_text ? cell_.inline_text->size() : 0) <= kMaxHeldBytes) return OkStatus();
   return InvalidArgument("the cells near " + CellName(row_.number, column_) + " expand to more than 128 MiB");
 }
 
 Result<Cell> SheetRows::FinishCell() {
+  if (cell_.inline_text && (cell_.type == "inlineStr" || !cell_.has_value))
+    return Cell{.column = column_, .text = std::move(*cell_.inline_text), .is_text = true};
   const std::string_view value = text::Trim(cell_.value);
   const auto damaged = [&] { return Corruption("cell " + CellName(row_.number, column_) + " has no value of its type"); };
   const bool is_text = cell_.type == "str" || cell_.type == "inlineStr" || cell_.type == "e";

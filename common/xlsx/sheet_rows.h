@@ -3,6 +3,7 @@
 // Errors: as in zip_archive.h, with the cell's name. Thread: one. Owner: the workbook outlives it.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -41,7 +42,9 @@ class SheetRows {
   Result<Cell> FinishCell();
 
   struct OpenCell {
+    // Some programs write both the element v, which is `value`, and an inline string. The type says which one counts.
     std::string type{}, value{};
+    std::optional<std::string> inline_text{};
     uint32_t style = 0;
     bool has_formula = false, has_value = false, is_phonetic = false;
   };
