@@ -4,10 +4,10 @@
 #include <set>
 #include <utility>
 
-#include <cstdlib>
 #include "common/base/try.h"
 #include "common/text/ascii.h"
 #include "common/text/csv_dialect.h"
+#include "common/text/csv_report.h"
 
 namespace tusk::text {
 namespace {
@@ -66,23 +66,23 @@ bool IsPlaceholder(std::string_view word) {
 }
 
 // Returns the words of the first record below which all records have numbers or dates.
-std::vector<std::string_view> WordsAboveValues(std::span<const CsvRecord> records) {
+std::vector<std::string_view> WordsAboveValues(std::span<const CsvRecord> records, const CsvLayout& layout) {
   std::vector<std::string_view> words;
   for (size_t column = 0; column < records[0].size(); ++column) {
     size_t filled = 0, typed = 0;
     for (const CsvRecord& record : records.subspan(1)) {
-      const std::string_view value = column < record.size() ? TrimSpaces(record[column].text) : "";
+      const std::string_view value = column < record.size() ? TrimSpaces(layout.ValueOf(record[column]).value_or("")) : "";
       filled += !value.empty();
       typed += IsNumberOrDate(value);
     }
-    const std::string_view label = TrimSpaces(records[0][column].text);
+    const std::string_view label = TrimSpaces(layout.ValueOf(records[0][column]).value_or(""));
     if (filled > 0 && typed == filled && !label.empty() && !IsNumberOrDate(label)) words.push_back(label);
   }
   return words;
 }
 
-size_t CountLabeledColumns(std::span<const CsvRecord> records) {
-  const std::vector<std::string_view> words = WordsAboveValues(records);
+size_t CountLabeledColumns(std::span<const CsvRecord> records, const CsvLayout& layout) {
+  const std::vector<std::string_view> words = WordsAboveValues(records, layout);
   return words.size() - static_cast<size_t>(std::ranges::count_if(words, IsPlaceholder));
 }
 
@@ -110,14 +110,15 @@ NamedHeader FindHeaderByNames(const HeadRecords& head, const CsvLayout& layout, 
   return best;
 }
 
-// A title has text in its first field only, and stands above a record of several words.
+// A title has text in its first field only, and stands above a record of several words or periods.
 size_t CountTitles(const HeadRecords& head, size_t max_titles) {
   size_t titles = 0;
   while (titles < std::min(head.records.size(), max_titles) && CountFilledFields(head.records[titles]) == 1 &&
          !TrimSpaces(head.records[titles][0].text).empty())
     ++titles;
+  const auto below = std::span(head.records).subspan(titles);
   const bool has_header =
-      titles < head.records.size() && CountFilledFields(head.records[titles]) > 1 && !HasValues(head.records[titles]);
+      !below.empty() && CountFilledFields(below[0]) > 1 && (!HasValues(below[0]) || MayHaveHeaderOfPeriods(below));
   return has_header ? titles : 0;
 }
 
@@ -182,14 +183,15 @@ std::optional<size_t> FindHeader(const HeadRecords& head, const CsvOptions& opti
   bool has_typed_column = false;
   for (size_t i = 0; i < std::min(declared.size(), records[0].size()); ++i)
     has_typed_column = has_typed_column || declared[i].kind == ValueKind::kNumber || declared[i].kind == ValueKind::kDate;
-  return has_typed_column && !HasValues(records[0]) && CountLabeledColumns(records) > 0 ? std::optional(titles) : std::nullopt;
+  return has_typed_column && !HasValues(records[0]) && CountLabeledColumns(records, layout) > 0 ? std::optional(titles)
+                                                                                                : std::nullopt;
 }
 
 // Fails if a record that would be skipped, as a title or as a header that names no declared column, may as well be data.
 Status CheckGuessedHeader(std::string_view sample, const HeadRecords& head, size_t header, const CsvOptions& options,
                           const CsvLayout& layout) {
   const auto records = std::span(head.records).subspan(header);
-  const std::vector<std::string_view> words = WordsAboveValues(records);
+  const std::vector<std::string_view> words = WordsAboveValues(records, layout);
   std::set<std::string_view> labels(words.begin(), words.end());
   std::erase_if(labels, IsPlaceholder);
   const std::string first = QuoteValue(Trim(sample.substr(layout.data_offset, head.ends[0] - layout.data_offset)));
@@ -209,22 +211,25 @@ Status CheckGuessedHeader(std::string_view sample, const HeadRecords& head, size
                          "or set header = false");
 }
 
-// Returns 0 for a field that is no year.
-int YearInField(const CsvRecord& record, size_t column) {
-  const std::string_view value = column < record.size() ? TrimSpaces(record[column].text) : "";
-  const bool is_year = value.size() == 4 && std::ranges::all_of(value, IsDigit) && value >= "1900" && value <= "2100";
-  return is_year ? std::stoi(std::string(value)) : 0;
-}
-
-// Whether the first record ends with consecutive years, and the others have no years there.
-bool MayHaveHeaderOfYears(std::span<const CsvRecord> records) {
-  if (records.size() < 2 || records[0].size() < 2) return false;
-  const size_t last = records[0].size() - 1;
-  const auto has_years = [last](const CsvRecord& record) {
-    return YearInField(record, last) != 0 && YearInField(record, last - 1) != 0;
-  };
-  return std::abs(YearInField(records[0], last) - YearInField(records[0], last - 1)) == 1 &&
-         std::ranges::none_of(records.subspan(1), has_years);
+// Fails if a first row that has numbers or dates may be a header all the same, as that of a report with a column for each month.
+Status CheckFirstRowIsData(const HeadRecords& head, const CsvLayout& layout, std::span<const DeclaredColumn> declared,
+                           size_t max_titles) {
+  const size_t titles = CountTitles(head, max_titles);
+  const auto records = std::span(head.records).subspan(titles);
+  std::string found;
+  if (MayHaveHeaderOfPeriods(records)) {
+    found = "years or dates above other values";
+  } else if (declared.empty() && records.size() > 2 && CountLabeledColumns(records, layout) > 0) {
+    found = "both values and words above numbers or dates";
+  } else {
+    return OkStatus();
+  }
+  if (titles > 0) {
+    return InvalidArgument(
+        "the row below its title has " + found +
+        ", and may be a header or data; set skip to the number of lines above that row, and header = true or false");
+  }
+  return InvalidArgument("its first row has " + found + ", and may be a header or data; set header = true or header = false");
 }
 
 // Bars and semicolons also separate the items of a list within a field. A comma in a number or before a space is no rival.
@@ -283,25 +288,6 @@ bool CsvLayout::IsSkipped(const CsvRecord& record) const {
   return skips_empty_rows && CountFilledFields(record) == 0;
 }
 
-bool CsvLayout::IsDoubtfulTotal(const CsvRecord& last_record) const {
-  constexpr std::string_view kLabels[] = {"total",  "totals",         "grand total", "sum",   "summe",
-                                          "gesamt", "gesamtergebnis", "totaal",      "totale"};
-  size_t filled = 0;
-  for (const CsvField& field : last_record) {
-    const std::string_view value = Trim(field.text, " :");
-    if (value.empty()) continue;
-    const auto is_label = [value](std::string_view label) { return EqualsIgnoreCase(value, label); };
-    if (filled++ == 0 ? std::ranges::none_of(kLabels, is_label) : !IsNumberOrDate(value)) return false;
-  }
-  return doubts_totals && filled > 1;
-}
-
-std::string_view CsvLayout::WithoutEmptyEnd(std::string_view text) const {
-  constexpr size_t kMaxEmptyBytes = 64 << 10;
-  const std::string_view end = text.substr(text.size() - std::min(text.size(), kMaxEmptyBytes));
-  return text.substr(0, text.size() - end.size() + (end.find_last_not_of(std::string{' ', '\r', '\n', dialect.delimiter}) + 1));
-}
-
 Result<CsvLayout> DetectCsvLayout(std::string_view sample, const CsvOptions& options, std::span<const DeclaredColumn> declared) {
   CsvLayout layout;
   layout.comment = options.comment;
@@ -332,8 +318,8 @@ Result<CsvLayout> DetectCsvLayout(std::string_view sample, const CsvOptions& opt
     return InvalidArgument(std::string("its rows fit both ',' and '") + layout.dialect.delimiter +
                            "' as the delimiter; set delimiter to one of them");
   const std::optional<size_t> header = FindHeader(head, options, layout, declared, max_titles);
-  if (!header && !options.header && layout.dialect.delimiter != kHiveDelimiter && MayHaveHeaderOfYears(head.records))
-    return InvalidArgument("its first row ends with years, and may be a header or data; set header = true or header = false");
+  if (!header && !options.header && layout.dialect.delimiter != kHiveDelimiter)
+    TUSK_TRY(CheckFirstRowIsData(head, layout, declared, max_titles));
   if (header) {
     // A reader with declared columns decides for itself about a header that it did not expect and that names none of them.
     if (declared.empty() || (options.header && FindHeaderByNames(head, layout, declared, max_titles).matches == 0))
@@ -341,8 +327,9 @@ Result<CsvLayout> DetectCsvLayout(std::string_view sample, const CsvOptions& opt
     const auto records = std::span(head.records).subspan(*header);
     ReadHeader(records, &layout);
     layout.data_offset = head.ends[*header];
+    layout.has_assumed_header = declared.empty() && !options.header && WordsAboveValues(records, layout).empty();
     const auto rows = records.subspan(1);
-    if (declared.empty() && !options.header && rows.size() > 2 && !HasValues(rows[0]) && CountLabeledColumns(rows) > 1)
+    if (declared.empty() && !options.header && rows.size() > 2 && !HasValues(rows[0]) && CountLabeledColumns(rows, layout) > 1)
       return InvalidArgument("the row below its header has words above numbers, and may be a second header or a row of units");
   } else if (!head.records.empty()) {
     layout.width = head.records[0].size();

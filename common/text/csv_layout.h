@@ -66,18 +66,19 @@ struct CsvLayout {
   // Nothing that the user has stated tells whether an empty row, or a last row of totals, is data.
   bool doubts_empty_rows = false, doubts_totals = false;
   bool is_workbook = false;
+  // The header is the first row only by custom: no option says so, and no column has numbers or dates below its name.
+  bool has_assumed_header = false;
 
   // Whether the record is a comment or an empty line, or is an empty row that is skipped.
   bool IsSkipped(const CsvRecord& record) const;
-  // These are for a record that is not skipped. The reader refuses it, and names the option that decides.
+  // This is for a record that is not skipped. The reader refuses it, and names the option that decides.
   bool IsDoubtfulEmptyRow(const CsvRecord& record) const {
     return doubts_empty_rows && std::ranges::all_of(record, &CsvField::IsMissing);
   }
-  bool IsDoubtfulTotal(const CsvRecord& last_record) const;
-  // Returns the text without the empty rows at its end.
-  std::string_view WithoutEmptyEnd(std::string_view text) const;
   // Returns the text of the field, which may still have escapes, or nullopt for NULL.
   std::optional<std::string_view> ValueOf(const CsvField& field) const {
+    // In a workbook, every text cell has quotes, and an empty cell is NULL whatever word also stands for it.
+    if (is_workbook && (field.text.empty() || field.text == null)) return std::nullopt;
     if (field.quoted) return field.text;
     const std::string_view value = trims_spaces ? Trimmed(field.text) : field.text;
     return value == null ? std::nullopt : std::optional(value);

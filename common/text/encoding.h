@@ -28,6 +28,8 @@ class TextDecoder {
 
   // A character that is split between two calls is written by the second. `last` says that no input follows.
   Status Decode(std::string_view bytes, bool last, std::string* out);
+  // Whether no encoding was named, and the text has been taken for Windows-1252, which others such as Windows-1250 resemble.
+  bool has_assumed_latin() const { return may_become_latin_ && is_latin_; }
 
  private:
   struct Iconv;

@@ -30,7 +30,8 @@ CLI::App& AddLoadVerb(CLI::App& app, IngestFlags* flags) {
              "The order of day and month in CSV dates such as 01/02/2026; default: inferred from unambiguous dates");
   add_choice("--empty-rows", read.empty_rows, "skip", "keep",
              "What to do with CSV rows whose fields are all empty; default: skip those of spreadsheets, and ask otherwise");
-  add_choice("--totals", read.totals, "skip", "keep", "What to do with a last CSV row that is labeled as a total; default: ask");
+  add_choice("--totals", read.totals, "skip", "keep",
+             "What to do with a last CSV row that is labeled as a total, and notes below it; default: ask");
   verb.add_option("--state", flags->load.state_file,
                   "The file that records the load's progress; default: in ~/.local/state/tusk/loads")
       ->type_name("FILE");

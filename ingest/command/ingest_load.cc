@@ -12,7 +12,13 @@ namespace {
 Result<load::LoadResult> LoadAsTold(const IngestFlags& flags, const config::Config& config, std::vector<load::BadRow>* bad_rows) {
   TUSK_ASSIGN(const IngestOptions options, IngestOptions::FromConfig(config));
   TUSK_ASSIGN(const IngestClient client, IngestClient::Connect(options));
-  return load::LoadFiles(client, flags.table, flags.load, !flags.json, bad_rows);
+  load::LoadOptions load = flags.load;
+  load.on_assumed_latin = [](const std::string& path) {
+    std::cerr << "tusk ingest load: " << path
+              << " is not UTF-8, and is read as Windows-1252; name its encoding with --encoding, such as windows-1252 or "
+                 "windows-1250\n";
+  };
+  return load::LoadFiles(client, flags.table, load, !flags.json, bad_rows);
 }
 
 std::string LoadAsJson(const Result<load::LoadResult>& loaded, const std::vector<load::BadRow>& bad_rows) {

@@ -91,6 +91,7 @@ Status AddFile(const WriteStream& table, const LoadOptions& options, uint64_t nu
   if (read.format.empty()) read.format = read.is_workbook ? "csv" : FormatOfName(path);
   RowSplitter splitter(table.columns, read);
   const auto take = [&](const TextPiece& piece) {
+    if (piece.last && piece.has_assumed_latin && options.on_assumed_latin) options.on_assumed_latin(path);
     splitter.Append(piece.text, piece.last);
     while (true) {
       const auto row = splitter.Next();

@@ -1,6 +1,7 @@
 // What `tusk ingest load` is told. Thread: values.
 #pragma once
 
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -25,6 +26,8 @@ struct LoadOptions {
   ReadOptions read{};
   std::string state_file{};  // empty: one of the user's, called by what is loaded
   bool again = false;        // also if it was loaded before
+  // If set, it is told of each file that is taken for Windows-1252.
+  std::function<void(const std::string& path)> on_assumed_latin{};
 };
 
 }  // namespace tusk::sql::load

@@ -60,7 +60,7 @@ Status ReadLocalText(const std::string& path, const std::string& encoding, const
   const auto decode = [&](std::string_view bytes, uint64_t file_bytes, bool last) {
     text.clear();
     TUSK_TRY(decoder.Decode(bytes, last, &text));
-    return taken = take({text, file_bytes, last});
+    return taken = take({text, file_bytes, last, decoder.has_assumed_latin()});
   };
   Status read =
       ReadPlainBytes(path, [&](std::string_view bytes, uint64_t file_bytes) { return decode(bytes, file_bytes, false); });

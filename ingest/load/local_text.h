@@ -15,6 +15,8 @@ struct TextPiece {
   std::string_view text;
   uint64_t file_bytes = 0;  // that were read since the piece before
   bool last = false;
+  // No encoding was named, and the text has been read as Windows-1252.
+  bool has_assumed_latin = false;
 };
 
 // Ends with the first failure, also one of `take`; its own begin with the path.

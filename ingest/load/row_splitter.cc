@@ -1,6 +1,7 @@
 #include "ingest/load/row_splitter.h"
 
 #include "common/base/try.h"
+#include "common/text/csv_report.h"
 
 namespace tusk::sql::load {
 namespace {
@@ -64,16 +65,22 @@ Result<bool> RowSplitter::TakeCsvRow(std::string_view* row) {
   bool is_data = !layout.IsSkipped(cells_);
   if (is_data && layout.IsDoubtfulEmptyRow(cells_))
     return InvalidArgument("all fields of the row are empty; say --empty-rows skip, or --empty-rows keep for a row of NULLs");
-  if (is_data && layout.IsDoubtfulTotal(cells_) && layout.WithoutEmptyEnd(rest()).size() <= cut.bytes) {
-    if (!is_whole_) return false;
+  size_t bytes = cut.bytes;
+  const bool may_be_footer =
+      is_data && layout.doubts_totals && rest().size() - bytes <= text::kMaxNoteBytes && text::IsLabeledAsTotal(cells_);
+  if (may_be_footer && !is_whole_) return false;
+  if (may_be_footer && text::HasOnlyNotes(rest().substr(bytes), layout)) {
     if (options_.totals.empty())
-      return InvalidArgument("the last row looks like the totals of the others; say --totals skip or --totals keep");
+      return InvalidArgument(
+          "the last row looks like the totals of the others; say --totals skip, which also leaves out any notes below it, or "
+          "--totals keep");
     is_data = false;
+    bytes = rest().size();
   }
   json_.clear();
   if (is_data) TUSK_TRY(AppendAsJson(*csv_, cells_, &json_));
   *row = json_;
-  Pass(cut.bytes);
+  Pass(bytes);
   return true;
 }
 

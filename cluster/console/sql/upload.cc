@@ -12,7 +12,6 @@
 #include "common/text/sql_template.h"
 #include "common/text/utf16.h"
 #include "sqlgateway/storage/files/text_file.h"
-#include "sqlgateway/tools/shell/staged_file.h"
 
 namespace tusk::console {
 namespace {
@@ -118,18 +117,13 @@ Result<uint64_t> Upload::Receive(http::Exchange& exchange, uint64_t max_bytes) {
   });
 }
 
-Status Upload::DefineExternalTable(const std::string& columns, const OptionList& options) {
+Status Upload::DefineExternalTable(const std::vector<sql::shell::StagedColumn>& columns, const OptionList& options) {
   TUSK_TRY(connection_->Query("DROP TABLE IF EXISTS pg_temp.upload").status());
-  std::string statement = FormatSql("CREATE TEMPORARY TABLE upload ({}) WITH (strict_fields = true, location = {}",
-                                    RawSql(columns), SqlString("dfs://" + path_));
-  for (const auto& [name, value] : options) statement += FormatSql(", {} = {}", SqlName(name), SqlString(value));
-  return connection_->Query(statement + ")").status();
+  return connection_->Query(sql::shell::CreateStaged("upload", path_, columns, options)).status();
 }
 
-// The external table keeps the names that the file has. With the user's names, the header would have to be stated, and that turns off
-// the checks for titles and totals.
 Result<std::string> Upload::DefineSource(const json::object& request, const OptionList& options) {
-  TUSK_TRY(DefineExternalTable("", options));
+  TUSK_TRY(DefineExternalTable({}, options));
   TUSK_ASSIGN(const ResultPointer empty, connection_->Query("SELECT * FROM pg_temp.upload LIMIT 0"));
   TUSK_ASSIGN(const auto detected, ParseUploadColumns(ColumnsJson(empty.get())));
   std::vector<UploadColumn> wanted = detected;
@@ -140,23 +134,17 @@ Result<std::string> Upload::DefineSource(const json::object& request, const Opti
     return InvalidArgument("the file has " + std::to_string(detected.size()) + " columns, but the request has " +
                            std::to_string(wanted.size()));
   }
-  std::string declared, still_inferred;
-  std::vector<std::string> names;
+  std::vector<sql::shell::StagedColumn> columns;
   bool has_other_type = false;
   for (size_t i = 0; i < wanted.size(); ++i) {
-    if (wanted[i].type != detected[i].type) {
-      has_other_type = true;
-      TUSK_TRY(CheckTypeName(*connection_, wanted[i]));
-    } else {
-      still_inferred += (still_inferred.empty() ? "" : ",") + std::to_string(i + 1);
-    }
-    declared += (i == 0 ? "" : ", ") + FormatSql("{} {}\n", SqlName(detected[i].name), RawSql(wanted[i].type));
-    names.push_back(wanted[i].name);
+    columns.push_back({detected[i].name, wanted[i].name});
+    if (wanted[i].type == detected[i].type) continue;
+    TUSK_TRY(CheckTypeName(*connection_, wanted[i]));
+    columns.back().type = wanted[i].type;
+    has_other_type = true;
   }
-  OptionList strict = options;
-  if (!still_inferred.empty()) strict.emplace_back("strict_types", still_inferred);
-  if (has_other_type) TUSK_TRY(DefineExternalTable(declared, strict));
-  return sql::shell::SelectStaged("upload", names);
+  if (has_other_type) TUSK_TRY(DefineExternalTable(columns, options));
+  return sql::shell::SelectStaged("upload", columns);
 }
 
 Result<json::object> Upload::DescribeForm(const OptionList& options) {

@@ -17,6 +17,7 @@
 #include "cluster/console/sql/messages.h"
 #include "dfs/client/file_system.h"
 #include "sqlgateway/storage/files/file_options.h"
+#include "sqlgateway/tools/shell/staged_file.h"
 
 namespace tusk::console {
 
@@ -42,7 +43,7 @@ class Upload {
   auto Exclusively(const Work& work) -> decltype(work());
   // Defines the external table, and returns the query that reads it with the request's names and types.
   Result<std::string> DefineSource(const json::object& request, const sql::files::OptionList& options);
-  Status DefineExternalTable(const std::string& columns, const sql::files::OptionList& options);
+  Status DefineExternalTable(const std::vector<sql::shell::StagedColumn>& columns, const sql::files::OptionList& options);
   Result<json::object> DescribeForm(const sql::files::OptionList& options);
 
   const std::unique_ptr<GatewayConnection> connection_;

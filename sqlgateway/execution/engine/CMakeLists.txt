@@ -37,6 +37,7 @@ if(TUSK_HAS_SQL)
       formats/matched_lines.cc
       formats/parquet_calendar.cc
       formats/parquet_columns.cc
+      formats/parquet_scans.cc
       formats/text_export.cc
       formats/text_rows.cc
       formats/text_scan.cc

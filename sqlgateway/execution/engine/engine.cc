@@ -88,6 +88,7 @@ class DuckEngine final : public Engine {
   }
 
   void UseFiles(std::shared_ptr<dfs::FileSystem> files) override {
+    source_->notices.Take();
     // What DuckDB has kept of files it may give to whoever names them.
     if (source_->files != nullptr && source_->files != files) {
       plans_->Forget();
@@ -99,6 +100,8 @@ class DuckEngine final : public Engine {
     return names_.Lend(std::move(files), std::move(folder));
   }
   void UseTables(FindTable find) override { names_.Use(std::move(find)); }
+  void AddNotice(SqlError notice) override { source_->notices.Add(std::move(notice)); }
+  std::vector<SqlError> TakeNotices() override { return source_->notices.Take(); }
   void UseStream(std::function<std::string()> next) override { stream_->next = std::move(next); }
   void UseCopySource(std::shared_ptr<const CopySource> source) override {
     // The thread that reads the stream waits for the client, and the one that writes for the DFS: with one more, no processor is idle meanwhile.

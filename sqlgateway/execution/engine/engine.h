@@ -154,6 +154,10 @@ class Engine {
   virtual std::string LendRows(std::function<PackedRows()> open) = 0;
   // The same for the rows of another database.
   virtual std::string LendForeignRows(std::shared_ptr<const ForeignRows> rows) = 0;
+  // The planner and the scans of files note what they have assumed. Of notices with the same hint, the first is kept until it is
+  // taken, or until UseFiles is called.
+  virtual void AddNotice(SqlError notice) = 0;
+  virtual std::vector<SqlError> TakeNotices() = 0;
   // Whether a fatal or internal error has made DuckDB refuse all further statements. Only a new engine can run them.
   virtual bool IsInvalidated() = 0;
 

@@ -14,7 +14,7 @@
 
 #include "common/base/random.h"
 #include "sqlgateway/execution/engine/errors.h"
-#include "sqlgateway/execution/engine/formats/parquet_calendar.h"
+#include "sqlgateway/execution/engine/formats/parquet_scans.h"
 #include "sqlgateway/execution/engine/formats/text_scan.h"
 #include "sqlgateway/execution/engine/formats/text_table.h"
 #include "sqlgateway/execution/engine/plans/plan_names.h"
@@ -104,7 +104,7 @@ void TableNames::Serve(duckdb::DatabaseInstance& database) {
     return found->second;
   };
   loader.RegisterFunction(MakeTableScan(loader.GetTableFunction(Identifier("parquet_scan")).functions, find, true));
-  for (const char* scan : {"read_parquet", "parquet_scan"}) AddCalendarCheck(loader.GetTableFunction(Identifier(scan)).functions);
+  AddParquetChecks(loader);
   AddFileScans(database, files_, find);
   AddLogOptimizer(database);
   AddPlanNames(database);

@@ -11,6 +11,7 @@
 #include "common/text/sql_template.h"
 #include "sqlgateway/execution/engine/codecs/time_values.h"
 #include "sqlgateway/execution/engine/errors.h"
+#include "sqlgateway/execution/engine/formats/parquet_scans.h"
 #include "sqlgateway/execution/engine/formats/text_scan.h"
 #include "sqlgateway/execution/engine/functions/arithmetic.h"
 #include "sqlgateway/execution/engine/functions/casts.h"
@@ -52,6 +53,7 @@ Database::Database() : source_(std::make_shared<engine::FileSource>()) {
   duckdb::ExtensionLoader loader(instance(), "tusk");
   const engine::TableByNumber by_number = [this](uint64_t number) -> const engine::TableData& { return tables.at(number); };
   loader.RegisterFunction(engine::MakeTableScan(loader.GetTableFunction(Identifier("parquet_scan")).functions, by_number));
+  engine::AddParquetChecks(loader);
   engine::AddFileScans(instance(), source_, by_number);
   engine::AddArithmetic(instance());
   engine::AddCasts(instance());

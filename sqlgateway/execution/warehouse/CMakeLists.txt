@@ -9,6 +9,7 @@ if(TUSK_HAS_SQL)
       files/compaction.cc
       files/data_files.cc
       files/deletion_vectors.cc
+      files/chosen_columns.cc
       files/file_tables.cc
       files/kafka_tables.cc
       files/packed_files.cc

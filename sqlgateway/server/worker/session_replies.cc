@@ -25,6 +25,15 @@ void AppendProfileNotice(std::string* out) {
   AppendError(Severity::kNotice, {std::string(kProfileNoticeCode), "query profile", boost::json::serialize(profile)}, out);
 }
 
+void AppendNotices(const std::vector<SqlError>& notices, const SessionState& state, std::string* out) {
+  if (notices.empty()) return;
+  const std::string level = text::ToLower(SettingOf(state, "client_min_messages").value_or(""));
+  for (const SqlError& notice : notices) {
+    if (level == "error" || (level == "warning" && notice.code == "00000")) continue;
+    AppendError(notice.code == "00000" ? Severity::kNotice : Severity::kWarning, notice, out);
+  }
+}
+
 }  // namespace
 
 dialect::ResultColumns Session::ColumnsOf(const engine::Rows& rows, const dialect::ResultColumns* described) {
@@ -111,6 +120,8 @@ bool Session::IsStoppedAtFlush() { return channel_.out().empty() && !has_committ
 
 void Session::Complete(const Outcome& outcome, uint64_t sent) {
   if (std::exchange(copying_out_, false)) channel_.Send('c', "");
+  // Scans add these until the last row is read.
+  AppendNotices(engine_.TakeNotices(), state_, &channel_.out());
   AppendProfileNotice(&channel_.out());
   std::string tag = outcome.tag;
   if (outcome.counted) tag += " " + std::to_string(outcome.count > 0 ? outcome.count : sent);
@@ -118,16 +129,11 @@ void Session::Complete(const Outcome& outcome, uint64_t sent) {
   channel_.Send('C', tag);
 }
 
-void Session::SendNotices(Work& work) {
-  const std::string level = text::ToLower(SettingOf(state_, "client_min_messages").value_or(""));
-  for (const SqlError& notice : work.notices) {
-    if (level == "error" || (level == "warning" && notice.code == "00000")) continue;
-    AppendError(notice.code == "00000" ? Severity::kNotice : Severity::kWarning, notice, &channel_.out());
-  }
-}
+void Session::SendNotices(Work& work) { AppendNotices(work.notices, state_, &channel_.out()); }
 
 void Session::SendError(const Status& status) {
   copying_out_ = false;
+  AppendNotices(engine_.TakeNotices(), state_, &channel_.out());
   AppendProfileNotice(&channel_.out());
   AppendError(Severity::kError, FromStatus(status), &channel_.out());
 }

@@ -11,6 +11,7 @@
 #include "common/text/csv_spelling.h"
 #include "common/text/date_pattern.h"
 #include "sqlgateway/storage/files/column_match.h"
+#include "sqlgateway/storage/files/read_notices.h"
 #include "sqlgateway/storage/files/text_file.h"
 #include "sqlgateway/values/protocol/sql_error.h"
 
@@ -44,7 +45,7 @@ void InferCsvTypes(const TextFile& file, const FileOptions& options, std::vector
     if (!options.null_padding && !options.lenient && !text::CheckCsvWidth(record, layout.width).ok()) continue;
     for (size_t i = 0; i < std::min(record.size(), layout.width); ++i) {
       text::TypeEvidence& type = (*columns)[i].scalar;
-      if (keeps_text_cells && record[i].quoted) type.Add({text::ValueType::kText, true});
+      if (keeps_text_cells && record[i].quoted && layout.ValueOf(record[i])) type.Add({text::ValueType::kText, true});
       if (type.type != text::ValueType::kText)
         type.Add(TypeOfCsvValue(text::TrimSpaces(layout.ValueOf(record[i]).value_or("")), spellings[i], options));
     }
@@ -70,6 +71,8 @@ Status InferJsonTypes(TextFile& file, Shape* row) {
 
 Result<FileColumns> DescribeFile(TextFile& file, const FileOptions& options, bool infers_types) {
   FileColumns found{.format = file.format()};
+  if (file.has_assumed_latin() && !options.lenient) found.notices.push_back(AssumedLatinNotice(file.path()));
+  if (file.layout().has_assumed_header) found.notices.push_back(AssumedHeaderNotice(file.path()));
   if (file.format() == FileFormat::kJson) {
     found.has_names = true;
     TUSK_TRY(InferJsonTypes(file, &found.row));
@@ -156,6 +159,7 @@ Result<FileColumns> DescribeFiles(dfs::FileSystem& fs, std::span<const ListedFil
     if (all.format == FileFormat::kCsv && declared.empty() && !parsed.csv.header) TUSK_TRY(CheckSharesAName(all, *one, path));
     all.has_names = all.has_names || one->has_names;
     all.row.Merge(one->row);
+    all.notices.insert(all.notices.end(), one->notices.begin(), one->notices.end());
     if (spent_bytes >= budget_bytes && !all.row.parts.empty()) break;
   }
   return all;

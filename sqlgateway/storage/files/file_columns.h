@@ -12,6 +12,7 @@
 #include "sqlgateway/storage/files/file_listing.h"
 #include "sqlgateway/storage/files/file_options.h"
 #include "sqlgateway/storage/files/json_shape.h"
+#include "sqlgateway/values/protocol/sql_error.h"
 
 namespace tusk::sql::files {
 
@@ -21,6 +22,8 @@ struct FileColumns {
   Shape row{.kind = Shape::Kind::kObject};
   // The names come from headers or keys, and are not made up.
   bool has_names = false;
+  // These say what was assumed about the files.
+  std::vector<SqlError> notices{};
 };
 
 // Returns the union of the columns of the files, in the order in which they first appear. It stops after `budget_bytes` of samples,

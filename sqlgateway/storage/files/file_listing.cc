@@ -1,6 +1,7 @@
 #include "sqlgateway/storage/files/file_listing.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <span>
 
@@ -8,6 +9,7 @@
 #include "common/text/ascii.h"
 #include "dfs/client/read_set.h"
 #include "dfs/protocol/glob.h"
+#include "dfs/protocol/path.h"
 #include "mapreduce/distcp/parallel.h"
 #include "sqlgateway/values/protocol/sql_error.h"
 
@@ -16,6 +18,7 @@ namespace {
 
 // Symbolic links can form a cycle.
 constexpr int kMaxDirectoryDepth = 64;
+constexpr const char* kPaimonDirectories[] = {"snapshot", "manifest", "schema"};
 
 using Entries = std::vector<dfs::FileStatus>;
 
@@ -191,11 +194,13 @@ class FileLister {
   // Keeps the entries that are not hidden, and replaces links by what they lead to.
   Status KeepData(const std::string& directory, bool checks_layout, Entries* entries) {
     if (checks_layout) TUSK_TRY(RefuseTableFormats(directory, *entries));
+    TUSK_ASSIGN(const std::string real_path, RealPathOf(directory, 0));
     // A directory whose entries have passed needs no further look.
-    if (checks_layout) checked_.insert(directory);
-    TUSK_TRY(RefuseEnclosingTables(directory));
+    if (checks_layout) checked_.insert(real_path);
+    TUSK_TRY(RefuseEnclosingTables(real_path));
     std::erase_if(*entries, IsHiddenEntry);
     for (dfs::FileStatus& entry : *entries) {
+      if (entry.is_directory) real_paths_[entry.path] = real_path + "/" + std::string(BaseNameOf(entry.path));
       if (entry.symlink.empty()) continue;
       if (!follow_symlinks_) return SymlinkNotFollowed(entry.path);
       const std::string path = entry.path;
@@ -203,6 +208,22 @@ class FileLister {
       entry.path = path;
     }
     return OkStatus();
+  }
+
+  // Returns the path without symbolic links, which is empty for the root. `links` have been followed on the way to it.
+  Result<std::string> RealPathOf(const std::string& directory, int links) {
+    if (directory.empty() || directory == "/") return std::string();
+    if (const auto known = real_paths_.find(directory); known != real_paths_.end()) return known->second;
+    if (links > kMaxDirectoryDepth) return InvalidArgument(directory + " leads through too many symbolic links");
+    TUSK_ASSIGN(std::string path,
+                RealPathOf(directory.substr(0, directory.rfind('/') == directory.npos ? 0 : directory.rfind('/')), links));
+    path.append("/").append(BaseNameOf(directory));
+    const auto status = fs_.StatLink(path);
+    if (IsReadFailure(status.status())) return status.status();
+    if (status.ok() && !status->symlink.empty()) {
+      TUSK_ASSIGN(path, RealPathOf(dfs::FollowLink(path, status->symlink, ""), links + 1));
+    }
+    return real_paths_[directory] = path;
   }
 
   static Status UnsupportedLayout(const std::string& directory, const std::string& what) {
@@ -222,6 +243,14 @@ class FileLister {
     return status->is_directory;
   }
 
+  Result<bool> IsPaimonTable(const std::string& directory) {
+    for (const char* name : kPaimonDirectories) {
+      TUSK_ASSIGN(const bool has_it, HasDirectory(directory, name));
+      if (!has_it) return false;
+    }
+    return true;
+  }
+
   // Looks for a table's root from the directory upward. A hidden directory, such as _delta_log, holds none of the table's data.
   Status RefuseEnclosingTables(std::string directory) {
     while (!directory.empty()) {
@@ -230,6 +259,8 @@ class FileLister {
         if (is_delta) return PartOfDeltaTable(directory);
         TUSK_ASSIGN(const bool is_hudi, HasDirectory(directory, ".hoodie"));
         if (is_hudi) return UnsupportedLayout(directory, "a Hudi table");
+        TUSK_ASSIGN(const bool is_paimon, IsPaimonTable(directory));
+        if (is_paimon) return UnsupportedLayout(directory, "a Paimon table");
       }
       const std::string name(BaseNameOf(directory));
       if (name.starts_with('.') || (name.starts_with('_') && !IsPartitionName(name))) break;
@@ -252,15 +283,15 @@ class FileLister {
   }
 
   Status RefuseTableFormats(const std::string& directory, const Entries& entries) {
-    int paimon_directories = 0;
+    ptrdiff_t paimon_directories = 0;
     for (const dfs::FileStatus& entry : entries) {
       const std::string_view name = BaseNameOf(entry.path);
       if (!entry.is_directory) continue;
       if (name == "metadata") TUSK_TRY(RefuseIceberg(directory));
       if (name == ".hoodie") return UnsupportedLayout(directory, "a Hudi table");
       if (IsAcidDirectoryName(name)) return UnsupportedLayout(directory, "a Hive ACID table");
-      paimon_directories += name == "snapshot" || name == "manifest" || name == "schema";
-      if (paimon_directories == 3) return UnsupportedLayout(directory, "a Paimon table");
+      paimon_directories += std::ranges::count(kPaimonDirectories, name);
+      if (paimon_directories == std::ssize(kPaimonDirectories)) return UnsupportedLayout(directory, "a Paimon table");
       if (name == "_delta_log") return PartOfDeltaTable(directory);
     }
     return OkStatus();
@@ -271,6 +302,7 @@ class FileLister {
   std::vector<ListedFile> files_;
   std::vector<Directory> pending_;
   std::set<std::string> checked_, checked_for_iceberg_;
+  std::map<std::string, std::string> real_paths_;
 };
 
 }  // namespace

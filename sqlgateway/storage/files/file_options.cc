@@ -151,6 +151,7 @@ const std::map<std::string, OptionRule>& OptionRules() {
       {"nullstr", {kCsv, set_null}},
       {"allow_quoted_nulls", {kCsv, SetFlag<&FileOptions::allow_quoted_nulls>}},
       {"null_padding", {kCsv, SetFlag<&FileOptions::null_padding>}},
+      {"strict_quotes", {kCsv, SetFlag<&FileOptions::strict_quotes>}},
       {"all_varchar", {kCsv, SetFlag<&FileOptions::all_text>}},
       {"skip_empty_rows",
        {kCsv, [](Name n, Value v, FileOptions& o) { return AssignOption(ParseBooleanOption(n, v), o.csv.skip_empty_rows); }}},

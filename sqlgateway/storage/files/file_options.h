@@ -40,6 +40,8 @@ struct FileOptions {
   bool null_padding = false;
   // The text that stands for NULL does so in quotes too.
   bool allow_quoted_nulls = false;
+  // A quote inside a field, or a space beside its quotes, is an error, and no spaces are padding. PostgreSQL reads these otherwise.
+  bool strict_quotes = false;
   // Columns that are not declared are text.
   bool all_text = false;
   // Names from a header become lower case, with underscores in place of spaces and punctuation.

@@ -6,6 +6,7 @@
 #include "common/base/json_text.h"
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/csv_report.h"
 #include "common/text/json_record.h"
 #include "common/text/utf16.h"
 #include "sqlgateway/storage/files/column_match.h"
@@ -56,6 +57,18 @@ std::string NormalizedName(std::string_view name) {
     if (is_letter || !normalized.ends_with('_')) normalized += is_letter ? c : '_';
   }
   return std::string(text::Trim(normalized, "_"));
+}
+
+// Gives the columns the names that they have in the header, before those are normalized.
+std::vector<text::DeclaredColumn> AsInHeader(std::span<const text::DeclaredColumn> declared, std::string_view sample,
+                                             const text::CsvOptions& options) {
+  std::vector columns(declared.begin(), declared.end());
+  const auto layout = text::DetectCsvLayout(sample, options, {});
+  if (!layout.ok()) return columns;
+  for (const std::string& name : layout->names) {
+    if (const auto column = text::FindDeclaredColumn(declared, NormalizedName(name))) columns[*column].name = name;
+  }
+  return columns;
 }
 
 // Words above numbers may be a header with other names, or a row of data with a bad value.
@@ -130,10 +143,9 @@ Status TextFile::LeaveOutUnfinishedLine() {
 
 Status TextFile::OpenSheet(const FileOptions& options) {
   const text::CsvOptions& csv = options.csv;
-  if (csv.delimiter || csv.quote || csv.escape || csv.comment != 0 || csv.null || !options.encoding.empty() ||
-      !options.compression.empty()) {
+  if (csv.delimiter || csv.quote || csv.escape || csv.comment != 0 || !options.encoding.empty() || !options.compression.empty()) {
     return Refuse(sqlstate::kInvalidParameter,
-                  "the file is a ZIP archive or a spreadsheet, to which the options delimiter, quote, escape, comment, null, "
+                  "the file is a ZIP archive or a spreadsheet, to which the options delimiter, quote, escape, comment, "
                   "encoding and compression do not apply");
   }
   format_ = FileFormat::kCsv;
@@ -191,6 +203,7 @@ Status TextFile::OpenText(const FileOptions& options) {
     if (bytes.starts_with(text::kUtf8ByteOrderMark)) offset_ = byte_order_mark_bytes_ = text::kUtf8ByteOrderMark.size();
     pending_.erase(0, byte_order_mark_bytes_);
   } else {
+    has_assumed_latin_ = options.encoding.empty() && !text::SniffUtf16(bytes.substr(0, 512));
     decoded_from_ = options.encoding;
     TUSK_ASSIGN(source_, MakeDecodedText(std::exchange(pending_, {}), std::move(source_), options.encoding));
     has_ended_ = false;
@@ -220,9 +233,12 @@ Status TextFile::Detect(const FileOptions& options, std::span<const text::Declar
   } else if (format_ == FileFormat::kCsv) {
     text::CsvOptions csv = options.csv;
     csv.is_workbook = sheet_.has_value();
-    auto layout = text::DetectCsvLayout(sample(), csv, declared);
+    auto layout = text::DetectCsvLayout(
+        sample(), csv,
+        options.normalize_names ? AsInHeader(declared, sample(), csv) : std::vector(declared.begin(), declared.end()));
     if (!layout.ok()) return Refuse(sqlstate::kBadCopyFormat, layout.status().message(), kUnknownLayoutHint);
     layout_ = std::move(*layout);
+    if (options.strict_quotes) layout_.trims_spaces = false;
     if (options.normalize_names) std::ranges::transform(layout_.names, layout_.names.begin(), NormalizedName);
     if (!options.csv.header) TUSK_TRY(CheckHeaderNamesAColumn(layout_, declared));
     if (options.lenient) {
@@ -309,17 +325,20 @@ Result<size_t> TextFile::CompleteJsonBytes() {
 Result<bool> TextFile::NextBlock(TextBlock* block) {
   if (const uint64_t data_offset = byte_order_mark_bytes_ + layout_.data_offset; offset_ < data_offset)
     pending_.erase(0, data_offset - std::exchange(offset_, data_offset));
+  // What has been read last may be totals and their notes, which must be in the last block of the file.
+  const size_t held_bytes = layout_.doubts_totals ? text::kMaxNoteBytes + 1 : 0;
   size_t complete = 0;
   for (size_t wanted = kBlockBytes; complete == 0; wanted = pending_.size() * 2) {
     TUSK_TRY(WithFileName(path_, Fill(wanted)));
     if (format_ == FileFormat::kJson) {
       TUSK_ASSIGN(complete, CompleteJsonBytes());
     } else {
-      // The last row that has been read may be the last of the file, and then belongs to the last block.
-      complete = has_ended_ ? pending_.size() : text::CompleteCsvBytes(layout_.WithoutEmptyEnd(pending_), layout_.dialect);
+      const std::string_view early =
+          std::string_view(pending_).substr(0, pending_.size() - std::min(held_bytes, pending_.size()));
+      complete = has_ended_ ? pending_.size() : text::CompleteCsvBytes(early, layout_.dialect);
     }
     if (pending_.empty()) return false;
-    if (complete == 0 && pending_.size() > kMaxRecordBytes) {
+    if (complete == 0 && pending_.size() > kMaxRecordBytes + held_bytes) {
       return ErrorAt(offset_, 0,
                      Refuse(sqlstate::kBadCopyFormat,
                             "the row has more than " + std::to_string(kMaxRecordBytes) + " bytes, or a quote is not closed"));

@@ -56,6 +56,8 @@ class TextFile {
   bool is_plain() const { return is_plain_; }
   // Whether bytes that are invalid in UTF-8 are Windows-1252, because no encoding is stated and the sample is ASCII.
   bool may_be_latin() const { return may_be_latin_; }
+  // Whether no encoding is stated, and the sample is neither UTF-8 nor UTF-16, so that the file is read as Windows-1252.
+  bool has_assumed_latin() const { return has_assumed_latin_; }
 
   // Limits the file to the records that begin in this range of its bytes. If the file cannot be split, the range that begins at 0
   // gets all records, and the others get none.
@@ -90,7 +92,7 @@ class TextFile {
   // Whether positions in the text can be found by reading the file again.
   bool has_line_numbers_ = true;
   size_t byte_order_mark_bytes_ = 0;
-  bool is_plain_ = false, may_be_latin_ = false;
+  bool is_plain_ = false, may_be_latin_ = false, has_assumed_latin_ = false;
   text::CsvLayout layout_;
   JsonFraming json_framing_ = JsonFraming::kLines;
 

@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <iostream>
 #include <memory>
+#include <set>
 
 #include "common/base/json_writer.h"
 #include "common/base/try.h"
@@ -15,6 +16,8 @@
 #include "common/cli/terminal_output.h"
 #include "common/security/use_security.h"
 #include "common/text/ascii.h"
+#include "common/text/csv_report.h"
+#include "common/text/delimited.h"
 #include "common/text/sql_template.h"
 #include "dfs/client/file_system.h"
 #include "dfs/protocol/settings.h"
@@ -31,6 +34,28 @@
 namespace tusk::sql::shell {
 namespace {
 
+size_t LineOfRow(std::string_view sample, std::string_view row) {
+  return text::CountLineEndings({sample.data(), row.data()}) + 1;
+}
+
+Status ChooseColumnTypes(const LoadFlags& flags, std::vector<StagedColumn>* columns) {
+  std::vector<text::DeclaredColumn> declared;
+  std::vector<std::string> quoted;
+  for (const StagedColumn& column : *columns) {
+    declared.push_back({column.name});
+    quoted.push_back(text::QuoteValue(column.name));
+  }
+  for (const auto& [name, type] : flags.types) {
+    const std::optional<size_t> index = text::FindDeclaredColumn(declared, name);
+    if (!index)
+      return InvalidArgument("--type names the column " + text::QuoteValue(name) + ", but the columns are " + text::Join(quoted));
+    StagedColumn& column = (*columns)[*index];
+    if (!column.type.empty()) return InvalidArgument("--type names the column " + text::QuoteValue(name) + " twice");
+    column.type = type;
+  }
+  return OkStatus();
+}
+
 class FileLoad {
  public:
   FileLoad(const LoadFlags& flags, files::FileOptions options) : flags_(flags), options_(std::move(options)) {}
@@ -40,6 +65,7 @@ class FileLoad {
                                                      std::fclose);
     if (file == nullptr) return FromErrno(errno, "cannot open the local file " + flags_.file);
     TUSK_TRY(ConnectToCluster(config));
+    TUSK_TRY(CheckTypeNames());
     TUSK_TRY(PrepareSession());
     TUSK_TRY(Upload(file.get()));
     TUSK_TRY(RefuseHeadings());
@@ -52,9 +78,7 @@ class FileLoad {
 
   // Words an error of the readers with the user's name of the file, and with this command's flags.
   Status Explain(const Status& error) const {
-    std::string message = ToPlainStatus(error).message();
-    if (const size_t at = message.find(path_); !path_.empty() && at != message.npos)
-      message.replace(at, path_.size(), flags_.file);
+    const std::string message = WithLocalName(ToPlainStatus(error).message());
     const std::string flags = FlagsAskedForBy(message);
     return Status(error.code(), flags.empty() ? message : message + "\nWith tusk load, write " + flags);
   }
@@ -78,6 +102,7 @@ class FileLoad {
     if (connection.status().code() == Code::kUnavailable)
       return Unavailable("no SQL gateway answers at " + target.address + "; start it, or name another cluster with --conf");
     TUSK_ASSIGN(connection_, std::move(connection));
+    PQsetNoticeReceiver(connection_.get(), ShowNotice, this);
     TUSK_ASSIGN(auto client, dfs::ClientOptions::FromConfig(config));
     client.user = PQuser(connection_.get());
     TUSK_ASSIGN(files_, dfs::FileSystem::Connect(std::move(client)));
@@ -124,10 +149,11 @@ class FileLoad {
           "the first row of " + path_ +
           " may be a header, which --columns would replace; say so with --header true, or keep the row with --header false");
     if (flags_.keeps_headings) return OkStatus();
+    TUSK_TRY(RefuseTotalsAndNotes(*file));
     const auto heading = FindHeading(file->sample(), file->layout(), options_.spelling);
     if (!heading) return OkStatus();
-    const std::string line = std::to_string(text::CountLineEndings({file->sample().data(), heading->text.data()}) + 1);
-    std::string message = path_ + ", line " + line + ": " + text::QuoteValue(text::Trim(heading->text));
+    const std::string line = std::to_string(LineOfRow(file->sample(), heading->text));
+    std::string message = PlaceOfRow(file->sample(), heading->text);
     message += heading->repeats_header
                    ? " repeats the header"
                    : " has words where other rows have numbers or dates, as a row of units, a note or another header does";
@@ -137,21 +163,74 @@ class FileLoad {
     return InvalidArgument(message + ", or load it as text with --keep-headings");
   }
 
+  // With --skip-footer, the user has said what the end of the file is, but there may be subtotals too.
+  Status RefuseTotalsAndNotes(const files::TextFile& file) const {
+    const std::string_view sample = file.sample();
+    const bool keeps_end = options_.csv.has_known_footer && options_.skip_footer == 0;
+    if (keeps_end) return OkStatus();
+    const auto totals = FindTotalsRow(sample, file.layout(), options_.spelling);
+    const auto row = totals ? totals : FindFootnotes(sample, file.layout());
+    if (!row) return OkStatus();
+    const std::string_view footer = sample.substr(static_cast<size_t>(row->data() - sample.data()));
+    const bool is_footer =
+        sample.size() < text::kSampleBytes / 2 && (!totals || text::HasOnlyNotes(footer.substr(row->size()), file.layout()));
+    const std::string lines = is_footer ? std::to_string(text::CountFooterLines(footer) + options_.skip_footer) : "";
+    return InvalidArgument(PlaceOfRow(sample, *row) + (totals ? " has the totals of the rows above it" : " looks like a note") +
+                           (is_footer ? "; leave it out with --skip-footer " + lines : "; remove such lines") +
+                           ", or load it as data with --keep-headings");
+  }
+
+  std::string PlaceOfRow(std::string_view sample, std::string_view row) const {
+    return path_ + ", line " + std::to_string(LineOfRow(sample, row)) + ": " +
+           text::QuoteValue(text::Trim(row.substr(0, row.find('\n'))));
+  }
+
+  // A type becomes a part of statements, so it must be a type and nothing more.
+  Status CheckTypeNames() {
+    for (const auto& [column, type] : flags_.types) {
+      const std::string refusal = "--type gives the column " + text::QuoteValue(column) + " the type " + text::QuoteValue(type);
+      const auto found = Execute(FormatSql("SELECT to_regtype({})", SqlString(type)));
+      if (!found.ok()) return ToPlainStatus(found.status()).WithContext(refusal);
+      if (PQgetisnull(found->get(), 0, 0) != 0) return InvalidArgument(refusal + ", which does not exist");
+    }
+    return OkStatus();
+  }
+
   // Returns the query that reads the file.
   Result<std::string> DefineSource() {
-    std::string options;
-    for (const auto& [name, value] : flags_.options) options += FormatSql(", {} = {}", SqlName(name), SqlString(value));
-    TUSK_TRY(Execute(FormatSql("CREATE TEMPORARY TABLE tusk_load_file () WITH (strict_fields = true, location = {}{})",
-                               SqlString("dfs://" + path_), RawSql(options)))
-                 .status());
+    TUSK_TRY(Execute(CreateStaged("tusk_load_file", path_, {}, flags_.options)).status());
     TUSK_ASSIGN(const ResultPointer empty, Execute("SELECT * FROM pg_temp.tusk_load_file LIMIT 0"));
     const int width = PQnfields(empty.get());
     if (!flags_.columns.empty() && std::ssize(flags_.columns) != width)
       return InvalidArgument(path_ + " has " + std::to_string(width) + " columns, but --columns names " +
                              std::to_string(flags_.columns.size()));
-    std::vector<std::string> names = flags_.columns;
-    for (int i = 0; flags_.columns.empty() && i < width; ++i) names.emplace_back(PQfname(empty.get(), i));
-    return SelectStaged("tusk_load_file", names);
+    std::vector<StagedColumn> columns;
+    for (int i = 0; i < width; ++i) {
+      const std::string name = PQfname(empty.get(), i);
+      columns.push_back({name, flags_.columns.empty() ? name : flags_.columns[columns.size()]});
+    }
+    if (!flags_.types.empty()) {
+      TUSK_TRY(ChooseColumnTypes(flags_, &columns));
+      TUSK_TRY(Execute("DROP TABLE pg_temp.tusk_load_file").status());
+      TUSK_TRY(Execute(CreateStaged("tusk_load_file", path_, columns, flags_.options)).status());
+    }
+    return SelectStaged("tusk_load_file", columns);
+  }
+
+  // Several statements read the file, and each can send the same notice.
+  static void ShowNotice(void* self, const PGresult* result) {
+    auto& load = *static_cast<FileLoad*>(self);
+    const pq::Diagnostics notice = pq::DiagnosticsOf(result);
+    if (!load.shown_notices_.insert(notice.message).second) return;
+    const std::string flags = FlagsAskedForBy(notice.hint);
+    std::cerr << kLoadProgram << ": " << load.WithLocalName(notice.message) << (flags.empty() ? "" : "; say which with " + flags)
+              << '\n';
+  }
+
+  std::string WithLocalName(std::string message) const {
+    if (const size_t at = message.find(path_); !path_.empty() && at != message.npos)
+      message.replace(at, path_.size(), flags_.file);
+    return message;
   }
 
   Status PrintResult(const std::string& rows) {
@@ -180,6 +259,7 @@ class FileLoad {
   std::shared_ptr<dfs::FileSystem> files_;
   // The copy of the file in the DFS.
   std::string path_;
+  std::set<std::string> shown_notices_;
 };
 
 }  // namespace

@@ -5,6 +5,7 @@
 #include "common/cli/command_line.h"
 #include "common/text/ascii.h"
 #include "common/text/qualified_name.h"
+#include "common/text/value_format.h"
 #include "sqlgateway/values/protocol/reader_hints.h"
 
 namespace tusk::sql::shell {
@@ -71,6 +72,10 @@ std::optional<int> ParseLoadFlags(std::vector<std::string> arguments, LoadFlags*
       ->delimiter(',')
       ->allow_extra_args(false)
       ->type_name("A,B");
+  std::vector<std::string> types;
+  app.add_option("--type", types, "The type of a column, such as price=numeric(10,2); can be repeated")
+      ->allow_extra_args(false)
+      ->type_name("COLUMN=TYPE");
   for (const ReaderOption& option : kReaderOptions) {
     const auto set = [flags, &option](const std::string& value) { flags->options.emplace_back(option.name, value); };
     if (option.value.empty()) {
@@ -80,7 +85,7 @@ std::optional<int> ParseLoadFlags(std::vector<std::string> arguments, LoadFlags*
       app.add_option_function<std::string>(option.Flag(), set, std::string(option.help))->type_name(std::string(option.value));
     }
   }
-  app.add_flag("--keep-headings", flags->keeps_headings, "Rows that look like units or another header are data");
+  app.add_flag("--keep-headings", flags->keeps_headings, "Rows that look like units, another header, totals or a note are data");
   app.add_flag("--json", flags->json, "The result as JSON");
   app.add_option("-U,--username", flags->connection.target.user, "Who owns the table; default: your login name")
       ->type_name("USER");
@@ -91,13 +96,22 @@ std::optional<int> ParseLoadFlags(std::vector<std::string> arguments, LoadFlags*
       ->type_name("SETTING");
   app.footer(
       "Examples:\n  tusk load sales.csv\n  tusk load 2026.xlsx --sheet May --table shop.may\n"
+      "  tusk load sales.csv --type zip=text --type 'price=numeric(10,2)'\n"
       "To add rows to an existing table, use `tusk ingest load` or COPY.");
   if (const auto code = cli::Parse(app, std::move(arguments))) return code;
   const auto name =
       text::SplitQualifiedName(app.count("--table") > 0 ? table : TableNameOfFile(flags->file), text::UnquotedName::kLowerCase);
   flags->schema = name.schema;
   flags->table = name.table;
-  const auto refuse = [](const char* message) { return cli::Fail(kLoadProgram, InvalidArgument(message)), cli::kExitUsage; };
+  const auto refuse = [](const std::string& message) {
+    return cli::Fail(kLoadProgram, InvalidArgument(message)), cli::kExitUsage;
+  };
+  for (const std::string& choice : types) {
+    const size_t equals = choice.rfind('=');
+    if (equals == choice.npos || equals == 0 || equals + 1 == choice.size())
+      return refuse("--type wants COLUMN=TYPE, such as zip=text, but has " + text::QuoteValue(choice));
+    flags->types.emplace_back(choice.substr(0, equals), choice.substr(equals + 1));
+  }
   if (name.table.empty()) return refuse("the table needs a name; give one with --table");
   if (name.table.size() > 63) return refuse("a table's name can have at most 63 bytes; give a shorter one with --table");
   if (name.schema.value_or("").starts_with("pg_temp"))
@@ -106,15 +120,16 @@ std::optional<int> ParseLoadFlags(std::vector<std::string> arguments, LoadFlags*
 }
 
 std::string FlagsAskedForBy(std::string_view message) {
-  if (message.find(kUnknownLayoutHint) != message.npos)
-    return "--skip N for the lines above the header, or --skip N --header false --columns A,B,... for all lines above the data";
-  if (message.find(kInferredTypeHint) != message.npos) return "--all-varchar to load the columns of CSV as text";
+  if (message.find(kInferredTypeHint) != message.npos)
+    return "--type COLUMN=TYPE, or --all-varchar to load all columns of CSV as text";
   std::string flags;
   for (const ReaderOption& option : kReaderOptions) {
     if (message.find(std::string(" ").append(option.name).append(" = ")) == message.npos) continue;
     flags.append(flags.empty() ? "" : ", ").append(option.Flag()).append(" ").append(option.value);
   }
-  return flags;
+  if (message.find(kUnknownLayoutHint) == message.npos) return flags;
+  return flags + (flags.empty() ? "" : ", or ") +
+         "--skip N for the lines above the header, or --skip N --header false --columns A,B,... for all lines above the data";
 }
 
 }  // namespace tusk::sql::shell

@@ -23,6 +23,8 @@ struct LoadFlags {
   std::optional<std::string> schema;
   std::string table;
   std::vector<std::string> columns;
+  // The names of columns, with the types that the user has chosen for them.
+  std::vector<std::pair<std::string, std::string>> types;
   // These have the names of an external table's options.
   std::vector<std::pair<std::string, std::string>> options;
   bool keeps_headings = false, json = false;

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "common/text/ascii.h"
@@ -28,12 +29,36 @@ inline std::string StagedPath(const std::string& directory, std::string_view nam
   return path;
 }
 
-// Returns the query that reads a temporary table under these names. It goes by positions, because a name in a file can be longer
+struct StagedColumn {
+  std::string name_in_file, name;
+  // This is empty unless the user has chosen a type. The caller has checked that it is a type and nothing more. A line feed follows
+  // it in SQL, because it may end with a comment.
+  std::string type{};
+};
+
+// Returns the statement that makes the external table. It keeps the names that the file has. With the user's names, the header would
+// have to be stated, and that turns off the checks for titles and totals.
+inline std::string CreateStaged(std::string_view table, const std::string& path, const std::vector<StagedColumn>& columns,
+                                const std::vector<std::pair<std::string, std::string>>& options) {
+  std::string declared, stated;
+  for (const StagedColumn& column : columns) {
+    if (column.type.empty()) continue;
+    declared += FormatSql("{}{} {}\n", RawSql(declared.empty() ? "" : ", "), SqlName(column.name_in_file), RawSql(column.type));
+  }
+  for (const auto& [name, value] : options) stated += FormatSql(", {} = {}", SqlName(name), SqlString(value));
+  if (!declared.empty()) stated += ", infer_other_columns = true";
+  return FormatSql("CREATE TEMPORARY TABLE {} ({}) WITH (strict_fields = true, location = {}{})", SqlName(table),
+                   RawSql(declared), SqlString("dfs://" + path), RawSql(stated));
+}
+
+// Returns the query that reads a temporary table under the user's names. It goes by positions, because a name in a file can be longer
 // than the 63 bytes that a statement can spell. The gateway shortens such a name here as it does in later statements.
-inline std::string SelectStaged(std::string_view table, const std::vector<std::string>& names) {
+inline std::string SelectStaged(std::string_view table, const std::vector<StagedColumn>& columns) {
   std::string selected, positions;
-  for (size_t i = 0; i < names.size(); ++i) {
-    selected += FormatSql("{}c{} AS {}", RawSql(i == 0 ? "" : ", "), i, SqlName(names[i]));
+  for (size_t i = 0; i < columns.size(); ++i) {
+    // An external table does not keep an enum or a domain.
+    const Sql value = columns[i].type.empty() ? Sql("c{}", i) : Sql("CAST(c{} AS {}\n)", i, RawSql(columns[i].type));
+    selected += FormatSql("{}{} AS {}", RawSql(i == 0 ? "" : ", "), value, SqlName(columns[i].name));
     positions += FormatSql("{}c{}", RawSql(i == 0 ? "" : ", "), i);
   }
   return FormatSql("SELECT {} FROM pg_temp.{} AS source ({})", RawSql(selected), SqlName(table), RawSql(positions));

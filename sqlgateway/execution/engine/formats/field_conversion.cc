@@ -204,7 +204,7 @@ Result<duckdb::Vector> FieldConversion::ConvertThroughText(duckdb::Vector& value
       method_ == Method::kInput ? duckdb::Vector::Ref(values) : output_.Prepare(rules_.context, values, count);
   duckdb::Vector read(input_->EngineType(), count);
   duckdb::FlatVector::SetSize(read, count);
-  const bool reads_dates = method_ == Method::kInput && ValueKindOf(TypeOfEngine(to_)) == text::ValueKind::kDate;
+  const bool reads_dates = method_ == Method::kInput && HoldsDates(TypeOfEngine(to_));
   std::string buffer;
   for (ValueIn value(readable); value.row < count; ++value.row) {
     if (!duckdb::FlatVector::IsNull(readable, value.row)) {

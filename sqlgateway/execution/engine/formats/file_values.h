@@ -10,6 +10,8 @@
 #include <string_view>
 
 #include "common/base/result.h"
+#include "common/text/value_format.h"
+#include "sqlgateway/values/types/type.h"
 
 namespace duckdb {
 class DatabaseInstance;
@@ -21,7 +23,14 @@ namespace tusk::sql::engine {
 // values without an annotation are read as text.
 inline constexpr const char* kPlainParquetKey = "tusk.binary_as_string";
 
-// Returns a date or timestamp as SQL reads it, in `value` or `buffer`. As in CSV, a text with two meanings is an error.
+// Whether the type is a date or timestamp, or has one at any level.
+bool HoldsDates(const types::Type& type);
+
+// Returns the literal of an array with its dates as SQL reads them, in `value` or `buffer`. The fields of a struct may be text, so
+// they are never changed, and one that looks like an ambiguous date is an error whatever `order` is.
+Result<std::string_view> RespellNestedDates(std::string_view value, text::DateOrder order, std::string* buffer);
+
+// Does the same for a value of any type that holds dates. As in CSV, a text with two meanings is an error.
 Result<std::string_view> RespellFileDate(std::string_view value, std::string* buffer);
 
 void AddFileFunctions(duckdb::DatabaseInstance& database);

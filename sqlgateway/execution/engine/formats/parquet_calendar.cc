@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include <duckdb/common/multi_file/multi_file_reader.hpp>
 #include <duckdb/common/multi_file/multi_file_states.hpp>
 #include <duckdb/common/type_visitor.hpp>
 #include <duckdb/function/partition_stats.hpp>
@@ -54,27 +53,6 @@ std::string HasEarlyDate(const std::string& value, const duckdb::LogicalType& ty
   return any;
 }
 
-class CalendarCheckingReader final : public duckdb::MultiFileReader {
- public:
-  duckdb::unique_ptr<MultiFileReader> Copy() const override { return duckdb::make_uniq<CalendarCheckingReader>(); }
-
-  void FinalizeBind(duckdb::MultiFileReaderData& reader, const duckdb::MultiFileOptions& options,
-                    const duckdb::MultiFileReaderBindData& bind, const duckdb::vector<duckdb::MultiFileColumnDefinition>& columns,
-                    const duckdb::vector<duckdb::ColumnIndex>& column_ids, duckdb::ClientContext& client,
-                    duckdb::optional_ptr<duckdb::MultiFileReaderGlobalState> state) override {
-    MultiFileReader::FinalizeBind(reader, options, bind, columns, column_ids, client, state);
-    if (client.registered_state->Get<duckdb::ClientContextState>(kCalendarCheck) != nullptr) return;
-    for (const duckdb::ColumnIndex& column : column_ids) {
-      if (column.GetPrimaryIndex() < columns.size())
-        RefuseJulianDates(client, *reader.reader, columns[column.GetPrimaryIndex()].name.GetIdentifierName());
-    }
-  }
-};
-
-duckdb::unique_ptr<duckdb::MultiFileReader> MakeCalendarCheckingReader(const duckdb::BoundTableFunction&) {
-  return duckdb::make_uniq<CalendarCheckingReader>();
-}
-
 bool FindsAnyRow(duckdb::Connection& connection, const std::string& query) {
   const auto rows = connection.Query(query + " LIMIT 1");
   rows->ThrowIfError();
@@ -85,6 +63,7 @@ bool FindsAnyRow(duckdb::Connection& connection, const std::string& query) {
 }  // namespace
 
 void RefuseJulianDates(duckdb::ClientContext& client, duckdb::BaseFileReader& file, const std::string& column) {
+  if (client.registered_state->Get<duckdb::ClientContextState>(kCalendarCheck) != nullptr) return;
   const auto stored = std::ranges::find_if(
       file.columns, [&](const auto& one) { return text::EqualsIgnoreCase(one.name.GetIdentifierName(), column); });
   if (stored == file.columns.end()) return;
@@ -101,7 +80,7 @@ void RefuseJulianDates(duckdb::ClientContext& client, duckdb::BaseFileReader& fi
       "OR NOT bool_or(k = 'org.apache.spark.version' AND NOT starts_with(v, '2.'))",
       url, RawSql(duckdb::TypeVisitor::Contains(stored->type, TypeId::TIMESTAMP) ? "true" : "false"));
   const std::string early_rows =
-      FormatSql("SELECT 1 FROM read_parquet({}, hive_partitioning = false) WHERE {}", url,
+      FormatSql("SELECT 1 FROM tusk_read_parquet({}, hive_partitioning = false) WHERE {}", url,
                 RawSql(HasEarlyDate(FormatSql("{}", SqlName(stored->name.GetIdentifierName())), stored->type)));
   if (!FindsAnyRow(connection, is_legacy) || !FindsAnyRow(connection, early_rows)) return;
   Raise(
@@ -110,13 +89,12 @@ void RefuseJulianDates(duckdb::ClientContext& client, duckdb::BaseFileReader& fi
              "Let Spark write the table again with the rebase modes CORRECTED."));
 }
 
-void AddCalendarCheck(duckdb::TableFunctionSet& scan) {
+void HideBoundsOfEarlyDates(duckdb::TableFunctionSet& scan) {
   scan.ApplyToFunctions([](duckdb::TableFunction& function) {
     // The engine has one implementation of each for all forms of the scan.
     static const auto kColumnStatistics = function.statistics_extended;
     static const auto kGroupStatistics = function.get_partition_stats;
     CHECK(kColumnStatistics != nullptr && kGroupStatistics != nullptr);
-    function.get_multi_file_reader = MakeCalendarCheckingReader;
     // The planner must not answer from the bounds of such a column, because no file would be checked then.
     function.statistics = nullptr;
     function.statistics_extended = [](duckdb::ClientContext& client, duckdb::TableFunctionGetStatisticsInput& input) {

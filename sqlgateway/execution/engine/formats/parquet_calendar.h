@@ -14,7 +14,7 @@ namespace tusk::sql::engine {
 // Raises an error if this column of the file has such a date or timestamp.
 void RefuseJulianDates(duckdb::ClientContext& client, duckdb::BaseFileReader& file, const std::string& column);
 
-// Makes one of the engine's own scans of Parquet files do that for the columns that it reads.
-void AddCalendarCheck(duckdb::TableFunctionSet& scan);
+// Keeps the planner from answering a query from the bounds of such a column, in one of the engine's own scans of Parquet files.
+void HideBoundsOfEarlyDates(duckdb::TableFunctionSet& scan);
 
 }  // namespace tusk::sql::engine

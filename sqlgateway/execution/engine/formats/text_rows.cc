@@ -5,6 +5,7 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
+#include "common/text/csv_report.h"
 #include "common/text/csv_spelling.h"
 #include "common/text/encoding.h"
 #include "sqlgateway/execution/engine/formats/matched_lines.h"
@@ -52,6 +53,27 @@ Status CheckQuotesArePaired(const text::CsvRecord& record, const text::CsvDialec
     if (quotes % 2 == 0) continue;
     return Refuse(sqlstate::kBadCopyFormat, "the field " + text::QuoteValue(field.text) + " has an unpaired quote",
                   "Quote the field, or give the table another quote character.");
+  }
+  return OkStatus();
+}
+
+// PostgreSQL keeps the spaces beside quotes, and takes a quote in the middle of a field for the beginning of a quoted part.
+Status CheckQuotesEncloseFields(std::string_view line, const text::CsvRecord& record, const text::CsvDialect& dialect) {
+  if (dialect.quote == 0 || line.find(dialect.quote) == std::string_view::npos) return OkStatus();
+  const bool may_have_padding = dialect.delimiter != ' ' && !dialect.delimiter_tail.ends_with(' ');
+  const auto has_spaces_beside_quotes = [&](const text::CsvField& field) {
+    const auto begin = static_cast<size_t>(field.text.data() - line.data());
+    return may_have_padding &&
+           (line.substr(0, begin - 1).ends_with(' ') || line.substr(begin + field.text.size() + 1).starts_with(' '));
+  };
+  for (const text::CsvField& field : record) {
+    if (field.quoted ? !has_spaces_beside_quotes(field) : field.text.find(dialect.quote) == std::string_view::npos) continue;
+    return Refuse(
+        sqlstate::kBadCopyFormat,
+        "the field " + text::QuoteValue(field.text) +
+            (field.quoted ? " has spaces beside its quotes" : " has a quote, but does not begin with one"),
+        "With strict_quotes false, such spaces are dropped and such quotes are data. To read the file as PostgreSQL does, "
+        "use COPY FROM STDIN.");
   }
   return OkStatus();
 }
@@ -126,14 +148,15 @@ void TextRowReader::Begin(const ScannedFile& file) {
   file_ = &file;
   at_ = 0;
   CheckBlockEncoding();
-  last_row_end_ = block_.ends_file ? file.layout.WithoutEmptyEnd(block_.text).size() : SIZE_MAX;
 }
 
 void TextRowReader::CheckBlockEncoding() {
   const auto is_utf8 = [this] { return CheckUtf8(block_.text).ok(); };
   is_valid_utf8_ = is_utf8();
+  has_assumed_latin_ = file_->text->has_assumed_latin();
   if (is_valid_utf8_ || !(schema_.options.lenient || (file_->text->may_be_latin() && LooksWestern(block_.text)))) return;
   block_.text = text::RepairUtf8(block_.text);
+  has_assumed_latin_ = true;
   is_valid_utf8_ = is_utf8();
 }
 
@@ -207,12 +230,16 @@ Result<bool> TextRowReader::ReadCsvRow(size_t row) {
     return Refuse(sqlstate::kBadCopyFormat, "all fields of the row are empty, so it may be a gap or a row of NULLs",
                   "Set skip_empty_rows = true or false in an external table or COPY.");
   }
-  if (at_ >= last_row_end_ && layout.IsDoubtfulTotal(record_)) {
+  if (block_.ends_file && layout.doubts_totals && rest.size() - parse.bytes <= text::kMaxNoteBytes &&
+      text::IsLabeledAsTotal(record_) && text::HasOnlyNotes(rest.substr(parse.bytes), layout)) {
     return Refuse(sqlstate::kBadCopyFormat, "the last row looks like the totals of the others",
-                  "Set skip_footer = 1 in an external table or COPY, or skip_footer = 0 if the row is data.");
+                  "Set skip_footer = " + std::to_string(text::CountFooterLines(rest)) +
+                      " in an external table or COPY, or skip_footer = 0 if the row is data.");
   }
   if (!is_valid_utf8_) TUSK_TRY(CheckEncoding(rest.substr(0, parse.bytes)));
   const files::FileOptions& options = schema_.options;
+  if (options.strict_quotes && !layout.is_workbook)
+    TUSK_TRY(CheckQuotesEncloseFields(rest.substr(0, parse.bytes), record_, layout.dialect));
   if (options.lenient && layout.dialect.quote != 0 && layout.dialect.escape != 0)
     TUSK_TRY(CheckQuotesArePaired(record_, layout.dialect));
   if (record_.size() != layout.width && !options.lenient && !(options.null_padding && record_.size() < layout.width)) {

@@ -44,6 +44,8 @@ class TextRowReader {
   // The caller fills the block and then calls Begin. The file must outlive the reading of the block.
   files::TextBlock& block() { return block_; }
   void Begin(const ScannedFile& file);
+  // Whether the block is read as Windows-1252, although no option says so.
+  bool has_assumed_latin() const { return has_assumed_latin_ && !schema_.options.lenient; }
 
   // Reads the next rows of the block, and returns their number. It returns 0 at the end of the block.
   Result<size_t> Next();
@@ -71,9 +73,7 @@ class TextRowReader {
   files::TextBlock block_;
   // The position of the next record in the block, and that of the record that is being read.
   size_t at_ = 0, record_at_ = 0;
-  // A row that reaches this position is the last one of its file.
-  size_t last_row_end_ = SIZE_MAX;
-  bool is_valid_utf8_ = true;
+  bool is_valid_utf8_ = true, has_assumed_latin_ = false;
   // The error cannot be skipped, because it is unknown where the next record begins.
   bool is_fatal_ = false;
   text::CsvRecord record_;

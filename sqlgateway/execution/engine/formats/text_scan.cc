@@ -19,6 +19,7 @@
 #include "sqlgateway/execution/engine/functions/scalar_functions.h"
 #include "sqlgateway/execution/engine/scans/file_index.h"
 #include "sqlgateway/execution/engine/scans/file_scan.h"
+#include "sqlgateway/storage/files/read_notices.h"
 
 namespace tusk::sql::engine {
 namespace {
@@ -121,13 +122,15 @@ struct TextScanThread final : duckdb::LocalTableFunctionState {
 };
 
 // Returns false at the end of the scan.
-bool BeginNextTextBlock(TextScanState& state, TextScanThread& thread) {
+bool BeginNextTextBlock(const FileScanBind& bind, TextScanState& state, TextScanThread& thread) {
   while (true) {
     if (thread.file == nullptr) thread.file = state.NextFile();
     if (thread.file == nullptr) return false;
     if (const auto batch = ValueOrRaise(state.NextBlock(*thread.file, &thread.reader.block()))) {
       thread.batch = *batch;
       thread.reader.Begin(*thread.file->scanned);
+      if (thread.reader.has_assumed_latin())
+        bind.source->notices.Add(files::AssumedLatinNotice(thread.file->scanned->text->path()));
       return true;
     }
     thread.file = nullptr;
@@ -140,7 +143,7 @@ void ScanText(duckdb::ClientContext& client, duckdb::TableFunctionInput& input, 
   size_t count = 0;
   while (thread.file == nullptr || (count = ValueOrRaise(thread.reader.Next())) == 0) {
     client.InterruptCheck();
-    if (!BeginNextTextBlock(input.global_state->Cast<TextScanState>(), thread)) return;
+    if (!BeginNextTextBlock(bind, input.global_state->Cast<TextScanState>(), thread)) return;
   }
   const std::vector<tables::Field>& fields = bind.table.snapshot->metadata.fields;
   for (size_t i = 0, stored = 0; i < thread.column_ids.size(); ++i) {

@@ -13,6 +13,7 @@
 #include "common/text/date_pattern.h"
 #include "sqlgateway/execution/engine/codecs/codecs.h"
 #include "sqlgateway/execution/engine/errors.h"
+#include "sqlgateway/execution/engine/formats/file_values.h"
 #include "sqlgateway/execution/engine/formats/text_table.h"
 #include "sqlgateway/execution/engine/types.h"
 #include "sqlgateway/language/hive/field_text.h"
@@ -296,6 +297,8 @@ Status ColumnReader::ReadText(std::string_view value, text::Spelling spelling, c
   if (trimmed.empty()) return WriteNull(out);
   if (kind_ != text::ValueKind::kOther) {
     TUSK_ASSIGN(value, Respell(trimmed, spelling));
+  } else if (!parts_.empty() && trimmed.starts_with(type_.is_array() ? '{' : '(') && HoldsDates(type_)) {
+    TUSK_ASSIGN(value, RespellNestedDates(trimmed, spelling.date_order, &respelled_));
   }
   if (engine_type_.IsIntegral() && !is_inferred_) {
     const text::DecimalMark mark = spelling.decimal_mark;

@@ -11,12 +11,14 @@
 
 #include <duckdb/common/file_system.hpp>
 #include "dfs/client/file_system.h"
+#include "sqlgateway/execution/engine/scans/scan_notices.h"
 
 namespace tusk::sql::engine {
 
 // Whose files those of the statement at hand are; shared with DuckDB's file system.
 struct FileSource {
   std::shared_ptr<dfs::FileSystem> files;
+  mutable ScanNotices notices;
 
   // "dfs://NAME/..." is read with the rights of another user, by whom a query was lent it. Nobody can guess the name, and it means nothing after the query.
   struct DelegatedAccess {

@@ -44,7 +44,7 @@ tables::CheckpointFormat MakeCheckpointFormat(engine::Engine& engine) {
             std::string list;
             for (const std::string& path : paths) list += (list.empty() ? "" : ", ") + Url(path);
             // All kinds of actions are in each line, and null but for one, as the reader of lines takes them.
-            return Lines(engine, "SELECT to_json(line) FROM read_parquet([" + list + "], union_by_name = true) AS line");
+            return Lines(engine, "SELECT to_json(line) FROM tusk_read_parquet([" + list + "], union_by_name = true) AS line");
           },
           .write = [&engine](const std::string& path, const std::string& lines) -> Status {
             const auto left = std::make_shared<std::string>(lines);

@@ -229,6 +229,7 @@ class FileQueryPlanner {
     const bool needs_all_names = !is_declared() || query_.is_load;
     TUSK_ASSIGN(found_, files::DescribeFiles(fs_, files_, query_.format, query_.options, engine::DeclaredColumnsOf(stored_),
                                              needs_all_names ? kInferenceBytes : 0));
+    for (const SqlError& notice : found_.notices) engine_.AddNotice(notice);
     if (found_.format == FileFormat::kUnknown) found_.format = FileFormat::kCsv;
     TUSK_TRY(files::ParseFileOptions(found_.format, query_.options).status());
     std::erase_if(files_, [this](const auto& file) { return found_.format == FileFormat::kParquet && file.status.length == 0; });
@@ -373,8 +374,7 @@ class FileQueryPlanner {
     std::string list;
     for (const files::ListedFile& file : files_)
       list += (list.empty() ? "" : ", ") + text::QuoteSqlString(query_.source + file.status.path);
-    // Other writers leave NaN out of the bounds of a row group.
-    return "read_parquet([" + list + "], union_by_name = true, can_have_nan = true, " +
+    return "tusk_read_parquet([" + list + "], union_by_name = true, " +
            (ReadsBinaryAsString() ? "binary_as_string = true, " : "") +
            (with_path_columns ? std::string("hive_partitioning = true, hive_types_autocast = false, filename = ") +
                                     (options_.filename ? "true" : "false")

@@ -4,6 +4,7 @@
 
 #include "common/text/ascii.h"
 #include "common/text/sql_template.h"
+#include "sqlgateway/execution/engine/formats/file_values.h"
 #include "sqlgateway/execution/engine/formats/text_table.h"
 #include "sqlgateway/execution/warehouse/files/file_tables.h"
 
@@ -43,8 +44,7 @@ std::string CastToParquetColumn(const std::string& value, const Type& to) {
 std::string ReadParquetText(const std::string& value, const Type& to) {
   if (to.Is(oid::kText)) return value;
   if (to.Is(oid::kBytea)) return "encode(" + value + ")";
-  const bool is_date = engine::ValueKindOf(to) == text::ValueKind::kDate;
-  return FormatSql("tusk_input({}, {})", RawSql(is_date ? "tusk_file_date(" + value + ")" : value),
+  return FormatSql("tusk_input({}, {})", RawSql(engine::HoldsDates(to) ? "tusk_file_date(" + value + ")" : value),
                    SqlString(types::TypeText(to)));
 }
 

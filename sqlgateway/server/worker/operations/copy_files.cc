@@ -41,6 +41,8 @@ Status ReadCopyOptions(const dialect::Options& options, warehouse::FileQuery* qu
   // As in PostgreSQL, FORMAT csv alone means that there is no header. The other formats always have the names of the columns.
   const bool is_csv = query->format == files::FileFormat::kCsv;
   if (!is_csv && (query->format != files::FileFormat::kUnknown || !header)) return OkStatus();
+  // A later option of the same name wins.
+  if (is_csv) query->options.emplace(query->options.begin(), "strict_quotes", "true");
   const bool must_match = text::EqualsIgnoreCase(header.value_or(""), "match");
   query->options.emplace_back("header", must_match ? "true" : header.value_or("false"));
   if (must_match) query->options.emplace_back("match_columns", "name");

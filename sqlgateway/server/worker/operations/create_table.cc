@@ -8,6 +8,7 @@
 #include "common/text/ascii.h"
 #include "common/text/sql_template.h"
 #include "dfs/protocol/path.h"
+#include "sqlgateway/execution/warehouse/files/chosen_columns.h"
 #include "sqlgateway/execution/warehouse/files/file_tables.h"
 #include "sqlgateway/execution/warehouse/files/kafka_tables.h"
 #include "sqlgateway/execution/warehouse/names/analysis.h"
@@ -121,10 +122,14 @@ Result<Outcome> DefineFiles(Work& work, const dialect::CreateTable& create, cons
   if (definition.location.empty())
     return Refuse(sqlstate::kInvalidTableDefinition, "a table of " + format + " files needs WITH (location = 'dfs:///path')");
   if (!OptionOf(create.options, kDumpedDefinitionOption).empty()) return RestoreDumpedFiles(work, create, schema, definition);
+  bool infers_others = false;
   for (const auto& [name, value] : create.options) {
     if (name == "format" && value == "xlsx") definition.options.emplace_back("workbook", "true");
-    if (name != "location" && name != "format")
+    if (name == "infer_other_columns") {
+      TUSK_ASSIGN(infers_others, files::ParseBooleanOption(name, value));
+    } else if (name != "location" && name != "format") {
       definition.options.emplace_back(name == "delimiter" ? "delim" : name == "null" ? "nullstr" : name, value);
+    }
   }
   std::vector<std::string> names;
   for (const dialect::ColumnDefinition& written : create.columns) names.push_back(written.name);
@@ -133,17 +138,20 @@ Result<Outcome> DefineFiles(Work& work, const dialect::CreateTable& create, cons
     TUSK_ASSIGN(const dialect::ColumnDefinition column, ResolveColumn(work, written));
     warehouse::DeclareFileColumn(column.name, column.type, column.resolved, &definition);
   }
+  std::vector<catalog::DefinedColumn> chosen;
+  if (infers_others) chosen.swap(definition.columns);
   // What cannot be read is said now, and columns that were not given are those of the files.
   work.transaction.Add(
       {warehouse::NameChange::Kind::kDefine, schema, create.name.name, "", "", catalog::ToJson(definition), false});
   TUSK_ASSIGN(const auto found, work.engine.Describe(FormatSql("SELECT * FROM {}", SqlName(schema, create.name.name))));
   if (definition.columns.empty()) {
     for (const engine::Column& column : found.columns) definition.columns.push_back({column.name, column.engine_type});
+    TUSK_ASSIGN(const std::string strict_columns, warehouse::ReplaceInferredColumns(chosen, &definition.columns));
     // The types fit only the samples, and a later 01234 must not become 1234.
     TUSK_ASSIGN(const files::FileOptions reading, files::ParseFileOptions(files::FormatNamed(format), definition.options));
     if (!files::IsEngineFormat(reading.format) && !reading.lenient && !reading.ignore_errors &&
         OptionOf(create.options, files::kStrictTypesOption).empty())
-      definition.options.emplace_back(files::kStrictTypesOption, "true");
+      definition.options.emplace_back(files::kStrictTypesOption, strict_columns);
     work.transaction.Add(
         {warehouse::NameChange::Kind::kDefine, schema, create.name.name, "", "", catalog::ToJson(definition), true});
   }

@@ -95,8 +95,53 @@ class Load(unittest.TestCase):
         self.assert_refused(r"(?s): parts.csv, line 2: .*--dates dmy\|mdy", self.write("id,day\n1,01/02/2026\n"))
         self.cluster.tusk("load", "parts.csv", "--dates", "dmy", "--table", "days")
         self.assertEqual(self.cluster.csv_rows("SELECT day FROM days"), ["2026-02-01"])
-        self.assert_refused("--skip-footer N", self.write(HEADER + ROWS + "Total,,1202.5\n"))
+        self.assert_refused("--skip-footer 1", self.write(HEADER + ROWS + "Total,,1202.5\n"))
         self.assert_loads("parts.csv", "--skip-footer", "1")
+
+    def test_the_layout_of_a_report_is_not_loaded_as_data(self):
+        self.assert_refused("line 4: .*totals.*--skip-footer 3", self.write(HEADER + ROWS + "Total 2026,,1202.5\n\nSource: export,,\n"), "--header", "true")
+        self.assert_loads("parts.csv", "--skip-footer", "3")
+        self.assert_refused("line 5: .*note.*--skip-footer 1", self.write(HEADER + ROWS + "\nSource: export,,\n"))
+        self.assert_refused("line 4: .*totals.*--keep-headings", self.write(HEADER + ROWS + "North Total,,1202.5\n" + ROWS))
+        self.assertIn(": 3\n", self.cluster.tusk("load", self.write(HEADER + ROWS + "Total Care,,7\n", "brands.csv")))
+        self.assert_refused("--header true", self.write("region,2026-01-01,2026-02-01\nnorth,1,2\n"))
+
+    def test_assumptions_name_their_flags(self):
+        name = self.write("Imię,Miasto\nann,Łódź\n".encode("cp1250"), "people.csv")
+        said = self.cluster.expect("tusk", "load", name).stderr.splitlines()
+        self.assertRegex("|".join(said), r"^tusk load: people.csv: [^|]*Windows-1252[^|]*--encoding[^|]*\|[^|]*--header true\|false$")
+        stated = self.cluster.expect("tusk", "load", name, "--table", "stated", "--encoding", "windows-1250", "--header", "true")
+        self.assertEqual((stated.stderr, self.cluster.csv_rows("TABLE stated")), ("", ["ann,Łódź"]))
+
+    def test_a_normalized_header_of_words_is_no_row(self):
+        self.cluster.tusk("load", self.write("First Name,Home Town\nann,Oslo\n", "towns.csv"), "--normalize-names")
+        self.assertEqual(self.cluster.csv_rows("SELECT first_name, home_town FROM towns"), ["ann,Oslo"])
+
+    def test_types_can_be_chosen_in_every_format(self):
+        self.cluster.csv_rows("CREATE TYPE part AS ENUM ('nut', 'bolt'); CREATE TABLE typed AS SELECT 'bolt' AS item, 7 AS n, 2.5::float8 AS weight, 1::bigint AS id")
+        for name in ("typed.csv", "typed.json", "typed.parquet", "typed.avro"):
+            self.cluster.csv_rows(f"COPY typed TO 'dfs:///{name}'" + (" (HEADER)" if name.endswith("csv") else ""))
+            self.cluster.tusk("dfs", "-get", "-f", f"/{name}", name)
+            load = (name, "--table", "parts", "--type")
+            loaded = json.loads(self.cluster.tusk("load", "--json", *load, "item=part", "--type", "N=text", "--type", "weight=numeric(5, 2)"))
+            self.assertEqual([column["type"] for column in loaded["columns"]], ["part", "text", "numeric(5,2)", "bigint"], name)
+            self.assertEqual(self.cluster.csv_rows("TABLE parts"), ["bolt,7,2.50,1"])
+            self.cluster.csv_rows("DROP TABLE parts")
+            self.assert_refused('"2.5"', *load, "weight=integer")
+            self.assert_refused("too long", *load, "item=varchar(2)")
+        nested = self.write('{"id": 1, "tags": ["a"], "size": {"Of Box": 2.5}, "any": 1}\n{"any": "x"}\n', "nested.json")
+        self.assertEqual(self.cluster.tusk("load", nested, "--table", "chosen", "--type", "id=bigint").splitlines()[1:], self.cluster.tusk("load", nested).splitlines()[1:])
+        self.assertEqual(self.cluster.csv_rows("TABLE chosen"), self.cluster.csv_rows("TABLE nested"))
+
+    def test_a_chosen_type_is_obeyed_or_refused_by_name(self):
+        self.cluster.tusk("load", self.write("1.10,007\n", "versions.csv"), "--columns", "a=b,n", "--type", "a=b=text", "--type", "n=int")
+        self.assertEqual(self.cluster.csv_rows("TABLE versions"), ["1.10,7"])
+        self.assert_refused('"wieght".*"weight"', self.write(HEADER + ROWS), "--type", "wieght=real")
+        self.assert_refused('"weight".*"reel"', "parts.csv", "--type", "weight=reel")
+        self.assert_refused('"weight".*"real, x int"', "parts.csv", "--type", "weight=real, x int")
+        self.assert_refused('"day" twice', "parts.csv", "--type", "day=text", "--type", "day=date")
+        self.assert_refused("COLUMN=TYPE", "parts.csv", "--type", "day")
+        self.assert_refused("(?s)line 5002.*does not fit", self.write("a,b\n" + f"{'x' * 1000},12345\n" * 5000 + "x,01234\n"), "--type", "a=varchar")
 
     def test_mistakes_make_no_table(self):
         self.assert_refused("cannot open", "absent/parts.csv")

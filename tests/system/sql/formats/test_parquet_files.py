@@ -5,7 +5,7 @@ from decimal import Decimal
 
 import pyarrow as pa
 import pytest
-from format_site import equal, orc_bytes, parquet_bytes
+from format_site import avro_bytes, equal, orc_bytes, parquet_bytes, record
 
 pytestmark = pytest.mark.ci
 NOON = datetime(2026, 7, 1, 12, tzinfo=UTC)
@@ -135,3 +135,28 @@ def test_parquet_nanoseconds_are_converted_by_copying(site):
     site.fails(f"CREATE TABLE nanos () WITH (convert_from = {path})", "in_place = false")
     site.sql(f"CREATE TABLE nanos () WITH (convert_from = {path}, in_place = false)")
     equal(site.sql("SELECT v FROM nanos"), [(NOON,)])
+
+
+def test_dates_in_the_text_of_an_array_are_read_as_other_dates_are(site):
+    def csv_bytes(table):
+        return "".join(["id,v\n", *(f'{row["id"]},"{row["v"]}"\n' for row in table.to_pylist())]).encode()
+
+    def avro_of(table):
+        return avro_bytes(record({"id": "long", "v": "string"}), table.to_pylist())
+    for encode in parquet_bytes, avro_of, csv_bytes:
+        name = f"days_{encode.__name__}"
+        query = external(site, name, "date[]", put(site, name, ["{31/12/2026,NULL, 2026-01-02}"], encode=encode))
+        equal(site.sql(query), [([date(2026, 12, 31), None, date(2026, 1, 2)],)])
+        put(site, name, ["{2026-01-01,01/02/2026}"], encode=encode)
+        site.fails(query, "01/02/2026", "day/month or month/day")
+
+
+def test_read_parquet_finds_nan_and_rounds_nothing(site):
+    def call(directory, *columns):
+        return f"read_parquet({put(site, directory, *columns)[:-1]}/*')"
+    equal(site.sql(f"SELECT count(*) FROM {call('direct_nan', [1.0, math.nan])} WHERE v > 5"), [(1,)])
+    equal(site.sql(f"SELECT v FROM {call('direct_wider', [1], pa.array([2], pa.int32()))} ORDER BY id"), [(1,), (2,)])
+    for source, words in ((call("direct_mixed", [1], [1.5]), "could change"), (call("direct_fields", [{"a": 1}], [{"a": 1, "b": 2}]), "could change"),
+                          (call("direct_wide", pa.array([Decimal(10**40 + 1)], pa.decimal256(50, 0))), "more than 38 digits")):
+        site.fails(f"SELECT v FROM {source}", words)
+        equal(site.sql(f"SELECT min(id) FROM {source}"), [(0,)])

@@ -84,3 +84,26 @@ def test_xlsx_that_cannot_be_read_right_is_refused(site):
                            (with_sheet_xml("<a>" + " " * 60_000_000), "expands to more than"), (with_sheet_xml("<!DOCTYPE a []><a/>"), "DOCTYPE"),
                            (with_sheet_xml('<sheetData><row><c t="s"><v>9</v></c></row></sheetData>'), "cell A1")):
         site.fails("SELECT * FROM " + site.put("/bad.xlsx", content), words)
+
+
+def test_xlsx_cell_with_a_value_and_an_inline_string_is_what_openpyxl_reads(site):
+    cells = ('<c t="inlineStr"><is><t>outline</t></is></c>', '<c t="inlineStr"><v>2.0</v><is><t>2.</t></is></c>',
+             '<c t="inlineStr"><v>3.1</v><is><r><t>3.1</t></r><r><t> a</t></r></is></c>', "<c><v>4</v><is><t>four</t></is></c>")
+    rows = "".join(f"<row>{cell}</row>" for cell in cells)
+    content = with_sheet_xml(f'<worksheet xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"><sheetData>{rows}</sheetData></worksheet>')
+    expected = [(str(value),) for (value,) in openpyxl.load_workbook(io.BytesIO(content)).active.values]
+    equal(site.sql("SELECT outline FROM " + site.put("/inline.xlsx", content)), expected[1:])
+
+
+@pytest.mark.parametrize("word", ["NA", "#N/A", "not, known", -999])
+def test_xlsx_word_for_missing_values_is_null_as_empty_cells_are(site, word):
+    path = site.put("/missing.xlsx", openpyxl_bytes([("a", "b"), (word, word), (1, None), (3, 4), (5, 6)]))
+    site.sql(f"""DROP TABLE IF EXISTS missing; CREATE TABLE missing () WITH (location = {path}, "null" = '{word}')""")
+    equal(site.sql("TABLE missing"), [(None, None), (1, None), (3, 4), (5, 6)])
+
+
+def test_xlsx_totals_above_notes_are_refused_with_the_length_of_the_footer(site):
+    path = site.put("/report.xlsx", workbook({"a": [("city", "n"), ("Oslo", 1), ("Total", 1), (), ("Source: export",), ("Printed", date(2026, 1, 31))]}))
+    site.fails(f"SELECT * FROM {path}", "line 3", "skip_footer = 4")
+    site.sql(f"CREATE TABLE report () WITH (location = {path}, skip_footer = 4)")
+    equal(site.sql("TABLE report"), [("Oslo", 1)])

@@ -158,6 +158,15 @@ TEST(CsvLayout, AsksAboutAFirstRowOfYears) {
   EXPECT_EQ(TableOf("Tides,2019,2020\nFog,1999,2004\n"), "/Tides|2019|2020/Fog|1999|2004");
 }
 
+TEST(CsvLayout, AsksAboutAFirstRowOfMonthsOrWithATotal) {
+  for (const std::string_view report :
+       {"region,2026-01-01,2026-02-01\nnorth,1,2\n", "region,31.01.2026\nnorth,1\n", "region,2020,2025,Total\nnorth,1,2,3\n",
+        "region,1,2,Total\nnorth,1,2,3\nsouth,4,5,9\n", "Plan,,\nregion,2026-01-01,2026-02-01\nnorth,1,2\n"})
+    EXPECT_THAT(TableOf(report), HasSubstr("may be a header or data")) << report;
+  EXPECT_EQ(TableOf("region,2026-01-01\nnorth,1\n", {.header = true}), "region|2026-01-01/north|1");
+  EXPECT_EQ(TableOf("north,2026-01-01\nsouth,2026-01-02\n"), "/north|2026-01-01/south|2026-01-02");
+}
+
 TEST(CsvLayout, AsksIfCommasFitAsWellAsBars) {
   EXPECT_THAT(TableOf("1,Tides,Action|Crime|Drama|Noir\n2,Fog,Kids|Comedy|Drama|Music\n"), HasSubstr("set delimiter"));
   EXPECT_EQ(TableOf("1|Doe, Ann|x\n2|Roe, Bob|y\n"), "/1|Doe, Ann|x/2|Roe, Bob|y");

@@ -89,6 +89,9 @@ TEST(RowSplitter, AsksWhetherEmptyRowsAndTotalsAreData) {
   EXPECT_EQ(RowsOf("name,sum\n,\n", {.empty_rows = "keep"}), "2 {'name':null,'sum':null}\n");
   EXPECT_THAT(RowsOf("name,sum\na,1\nTotal:,1\n\n", {}, 12), HasSubstr("3 the last row looks like the totals"));
   EXPECT_EQ(RowsOf("name,sum\ntotal,1\nTotal,1\n\n", {.totals = "skip"}, 12), "2 {'name':'total','sum':'1'}\n");
+  constexpr char kWithNotes[] = "name,sum\na,1\nTotal,1\nAverage,1\n\nSource: export,\nPrinted,2026-01-31\n";
+  EXPECT_THAT(RowsOf(kWithNotes, {}, 12), HasSubstr("3 the last row looks like the totals"));
+  EXPECT_EQ(RowsOf(kWithNotes, {.totals = "skip"}, 12), "2 {'name':'a','sum':'1'}\n");
   EXPECT_EQ(RowsOf("name,sum\nTotal,1\n", {.totals = "keep"}), "2 {'name':'Total','sum':'1'}\n");
 }
 

@@ -144,6 +144,19 @@ TEST_F(TextFiles, AreNotListedInsideATable) {
   EXPECT_EQ(Listed("/d/other"), "/d/other/0;");
 }
 
+TEST_F(TextFiles, AreNotListedInsideAPaimonTableOrThroughALink) {
+  for (const char* path : {"/p/snapshot/1", "/p/manifest/1", "/p/schema/1", "/p/k=1/bucket-0/0", "/d/_delta_log/0.json",
+                           "/d/k=1/j=2/0", "/plain/snapshot/0", "/links/0"})
+    Write(path, "x");
+  for (const auto& [target, link] : {std::pair{"/d/k=1", "/to_part"}, {"../d/k=1", "/links/k=1"}, {"/plain", "/to_plain"}})
+    ASSERT_TRUE(fs_.CreateSymlink(target, link, false).ok());
+  for (const char* location : {"/p/k=1", "/p/k=1/bucket-0", "/p/k=1/bucket-0/*"})
+    EXPECT_THAT(Listed(location), HasSubstr("/p is a Paimon table")) << location;
+  for (const char* location : {"/to_part", "/to_part/j=2", "/to_part/*/*", "/links"})
+    EXPECT_THAT(Listed(location), HasSubstr("/d is a Delta table")) << location;
+  EXPECT_EQ(Listed("/to_plain/snapshot"), "/to_plain/snapshot/0;");
+}
+
 TEST_F(TextFiles, HaveNoGuessedHeaderThatNamesNoColumn) {
   Write("/a.csv", "ann,unknown\nbob,2\n");
   const std::vector<text::DeclaredColumn> declared = {{"s"}, {"a", text::ValueKind::kNumber}};
