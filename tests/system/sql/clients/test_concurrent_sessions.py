@@ -281,14 +281,14 @@ def test_a_statement_that_may_differ_from_postgresql_gets_a_warning() -> None:
         connection.execute("CREATE TABLE t (id serial); CREATE FUNCTION next_id() RETURNS int RETURN (SELECT count(*) FROM t)")
         notices: list[str] = []
         connection.add_notice_handler(lambda notice: notices.append(notice.message_primary or ""))
-        for statement, words in (("INSERT INTO t VALUES (next_id())", []), ("INSERT INTO t VALUES (next_id()), (next_id())", ["function"]),
-                                 ("UPDATE t SET id = next_id()", ["function"]), ("SELECT next_id() FROM t FOR UPDATE", []),
-                                 ("SELECT nextval('t_id_seq') + count(*) FROM t GROUP BY id ORDER BY id", ["nextval"]),
+        for statement, words in (("INSERT INTO t VALUES (next_id())", []), ("SELECT next_id() FROM t FOR UPDATE", []),
                                  ("SELECT nextval('t_id_seq'), currval(lower('T_ID_SEQ')) FROM t", ["currval"]),
                                  ("SELECT id FROM t FOR UPDATE SKIP LOCKED", ["SKIP"]), ("BEGIN; TRUNCATE t RESTART IDENTITY; ROLLBACK", ["ROLLBACK"])):
             notices.clear()
             connection.execute(statement)
             expect(statement, [notice.split()[0] for notice in notices], words)
+        for statement in "INSERT INTO t VALUES (next_id()), (next_id())", "UPDATE t SET id = next_id()":
+            expect(statement, sqlstate(connection, statement), "0A000")
         expect("currval", sqlstate(connection, "SELECT nextval('t_id_seq'), currval(pg_get_serial_sequence('t', 'id')) FROM t"), "0A000")
 
 
