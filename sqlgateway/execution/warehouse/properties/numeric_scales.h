@@ -15,7 +15,7 @@
 #include <vector>
 
 #include "sqlgateway/execution/engine/engine.h"
-#include "sqlgateway/storage/tables/snapshot.h"
+#include "sqlgateway/storage/tables/table_log.h"
 
 namespace tusk::sql::warehouse {
 
