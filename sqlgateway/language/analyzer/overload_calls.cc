@@ -142,6 +142,11 @@ Result<Value> ApplyOverload(Scope& scope, const Overload& overload, std::string_
   }
   Value result =
       Computed(ExpandTemplate(signature, name, arguments, type, WithOrderOfDistinct(clauses, signature, name, arguments)), type);
+  // DISTINCT compares values without their scales and exactness, which a sum of zeros brings back.
+  if (name == "sum" && clauses.distinct && arguments[0].type.Is(types::oid::kNumeric) && !IsVolatile(arguments[0])) {
+    result.sql = FormatSql("tusk_plus({}, sum(tusk_numeric_zero({})){})", RawSql(result.sql), RawSql(arguments[0].sql),
+                           RawSql(clauses.tail));
+  }
   result.location = location;
   if (type.oid == types::oid::kNumeric) result.scale = ScaleOfCall(name, arguments);
   const bool is_scalar =

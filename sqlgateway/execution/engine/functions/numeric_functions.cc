@@ -211,7 +211,11 @@ void AddNumericFunctions(duckdb::DatabaseInstance& database) {
   add("ceil", 2, RoundNumeric<Rounding::kCeiling>, ResolveRounding);
   add("trim_scale", 1, [](NumericArguments x) -> NumericResult { return types::TrimScale(x[0]); });
   // Equal values get equal bytes.
-  add("distinct", 1, [](NumericArguments x) -> NumericResult { return types::TrimScale(x[0]).MarkApproximate(); });
+  add("distinct", 1, [](NumericArguments x) -> NumericResult { return types::TrimScale(x[0]).MarkApproximate(false); });
+  // This is what the function above takes from a value.
+  add("zero", 1, [](NumericArguments x) -> NumericResult {
+    return Numeric(0, x[0].is_finite() ? x[0].scale() : 0).MarkApproximate(x[0].is_approximate());
+  });
   add("sqrt", 1, [](NumericArguments x) { return types::SquareRoot(x[0]); });
   add("exp", 1, [](NumericArguments x) { return types::Exponential(x[0]); });
   add("ln", 1, [](NumericArguments x) { return types::NaturalLogarithm(x[0]); });
