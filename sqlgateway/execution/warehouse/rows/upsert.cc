@@ -12,6 +12,7 @@
 #include "sqlgateway/execution/warehouse/rows/key_search.h"
 #include "sqlgateway/execution/warehouse/rows/unique_keys.h"
 #include "sqlgateway/storage/tables/added_columns.h"
+#include "sqlgateway/values/protocol/sql_error.h"
 
 namespace tusk::sql::warehouse {
 namespace {
@@ -67,6 +68,16 @@ Status StoreUpserts(Context& context, const Target& target, const std::string& s
 
 }  // namespace
 
+Status CheckUpsertableColumns(const Target& target) {
+  for (const std::string_view name : {"tusk_position", "tusk_change", "tusk_stays"}) {
+    if (tables::UnusedSuffix(target.snapshot->metadata, {name}).empty()) continue;
+    return Refuse(sqlstate::kNotSupported,
+                  "upserts and ON CONFLICT are not supported on a table with a column named " + std::string(name),
+                  "Rename the column, or use MERGE.");
+  }
+  return OkStatus();
+}
+
 Target ShapeOfUpserts(const Target& target) {
   auto shape = std::make_shared<tables::Snapshot>();
   shape->metadata = target.snapshot->metadata;
@@ -77,6 +88,7 @@ Target ShapeOfUpserts(const Target& target) {
 }
 
 Status UpsertRows(Context& context, const Target& target, const std::string& select, const std::vector<std::string>& key) {
+  TUSK_TRY(CheckUpsertableColumns(target));
   const Status stored = StoreUpserts(context, target, select, key);
   // The engine's next user must not find these rows.
   const Status dropped =

@@ -11,6 +11,9 @@
 
 namespace tusk::sql::warehouse {
 
+// Refuses a table with a column whose name the proposed rows of an upsert or of ON CONFLICT need for themselves.
+Status CheckUpsertableColumns(const Target& target);
+
 // Returns the shape of the list: the table's columns, all nullable because a delete needs only its key, then the position of
 // the change as a bigint, and its kind as the text 'i', 'u' or 'd'.
 Target ShapeOfUpserts(const Target& target);

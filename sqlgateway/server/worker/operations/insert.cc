@@ -2,6 +2,7 @@
 #include "common/text/sql_template.h"
 #include "sqlgateway/execution/warehouse/files/foreign_tables.h"
 #include "sqlgateway/execution/warehouse/properties/field_properties.h"
+#include "sqlgateway/execution/warehouse/rows/upsert.h"
 #include "sqlgateway/execution/warehouse/rows/write_rows.h"
 #include "sqlgateway/execution/warehouse/transactions/row_locks.h"
 #include "sqlgateway/language/analyzer/value.h"
@@ -113,6 +114,7 @@ Result<Outcome> Run(Work& work, const dialect::Insert& insert) {
   for (size_t i = 0; i < fields.size(); ++i)
     list += ", " + AsColumn(fields[i], values[i].empty() ? warehouse::DefaultOf(fields[i]) : values[i]);
   if (insert.conflict) {
+    TUSK_TRY(warehouse::CheckUpsertableColumns(target));
     TUSK_TRY(warehouse::ReadAllRows(
                  work, "CREATE OR REPLACE TEMP TABLE tusk_excluded AS SELECT row_number() OVER () AS tusk_position" + list + from)
                  .status());
