@@ -220,7 +220,10 @@ bool RefersToOthers(tables::Metadata metadata) {
   return refers;
 }
 
-bool HasEngineSyntax(const Dependent& dependent) { return ReferencesOf(dependent.text).empty(); }
+bool HasEngineSyntax(const Dependent& dependent) {
+  const StoredText& text = dependent.text;
+  return text.role == TextRole::kQuery && !text.text.empty() && ReferencesOf(text).empty();
+}
 
 std::vector<Dependent> DependentsOf(NameResolver& names, const ObjectId& object) {
   const SearchRights rights(names);

@@ -287,6 +287,7 @@ def test_a_statement_that_may_differ_from_postgresql_gets_a_warning() -> None:
             notices.clear()
             connection.execute(statement)
             expect(statement, [notice.split()[0] for notice in notices], words)
+        connection.execute("INSERT INTO t VALUES (7)")
         for statement in "INSERT INTO t VALUES (next_id()), (next_id())", "UPDATE t SET id = next_id()":
             expect(statement, sqlstate(connection, statement), "0A000")
         expect("currval", sqlstate(connection, "SELECT nextval('t_id_seq'), currval(pg_get_serial_sequence('t', 'id')) FROM t"), "0A000")
