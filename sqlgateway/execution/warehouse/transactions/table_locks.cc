@@ -57,6 +57,8 @@ Status LockTable(Context& context, const catalog::Relation& relation, LockPurpos
   // A damaged table can still be dropped.
   const auto table = context.names.SnapshotEvenUnreadable(relation);
   if (!table.ok()) return OkStatus();
+  // Other commits name the tables that they have used by this id (lock_conflicts.h), so it is needed even if no row is read.
+  if (before.table_id.empty()) context.transaction.uses()[relation.folder].table_id = (*table)->metadata.id;
   for (const AttachedPartition& attached : AttachedPartitionsOf((*table)->metadata)) {
     TUSK_ASSIGN(const auto partition, context.names.FindEvenUnreadable(attached.table));
     if (partition) TUSK_TRY(LockTable(context, *partition, purpose));

@@ -164,3 +164,12 @@ def test_a_view_that_was_copied_as_a_file_is_a_dependent_at_once():
         connection.execute("BEGIN; DROP TABLE t; ROLLBACK")
         dfs("-mv", f"/{SCHEMA}_view", f"{FOLDER}/copy")
         assert sqlstate(connection, "DROP TABLE t") == "2BP01"
+
+
+@pytest.mark.parametrize("retirement", ["DROP TABLE u", "ALTER TABLE u RENAME TO old"])
+def test_a_transaction_that_retires_a_table_unread_does_not_miss_the_rows_of_its_last_user(retirement):
+    with connect() as connection:
+        connection.execute("CREATE TABLE t (n int); CREATE TABLE u (n int); CREATE TABLE audit (n bigint)")
+        connection.execute(f"BEGIN; {retirement}; INSERT INTO audit SELECT count(*) FROM t")
+        assert commit_together("INSERT INTO u VALUES (1); INSERT INTO t VALUES (1)") == [None]
+        assert sqlstate(connection, "COMMIT") == "40001"

@@ -44,8 +44,10 @@ def random_schedule(seed: int, repeats_keys: bool, changes_catalog: bool = False
     for session in range(rng.randint(2, 3)):
         body = [random_statement(rng, repeats_keys) for _ in range(rng.randint(1, 3))]
         if changes_catalog and rng.random() < 0.4:
-            place = rng.randrange(len(body))
-            body[place:place + 1] = random_definition(rng, session)
+            place, definition = rng.randrange(len(body)), random_definition(rng, session)
+            # PostgreSQL fails the second of two open changes of a table's privileges, which Tusk merges. At the end, one can wait for the other.
+            place = len(body) - 1 if definition[0].startswith(("GRANT", "REVOKE")) else place
+            body[place:place + 1] = definition
         body[0] = f"BEGIN ISOLATION LEVEL {rng.choice(['READ COMMITTED', 'READ COMMITTED', 'REPEATABLE READ'])}; {body[0]}"
         transactions.append([Step(session, *each) for each in enumerate([*body, rng.choice(["COMMIT"] * 7 + ["ROLLBACK"])])])
     turns = [step.session for steps in transactions for step in steps]
