@@ -32,6 +32,7 @@ tusk_library(dfs_client
     request_ids.cc
     users.cc
     verified_chunks.cc
+    versioned_listing.cc
     visible_length.cc
     watch_session.cc
     whole_file.cc

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "dfs/client/output_stream.h"
 #include "dfs/client/remote_file_system.h"
 #include "dfs/protocol/inode_path.h"
 #include "dfs/protocol/path.h"
@@ -12,6 +13,16 @@ namespace tusk::dfs {
 namespace {
 
 using ChangedAttribute = AttributeChange::Kind;
+
+Status CannotChangeInSteps() {
+  return {Code::kUnimplemented, "cannot make an atomic change: a NameNode has an earlier release; upgrade it"};
+}
+
+bool NeedsOneStep(const AtomicChange& change) {
+  return !change.directories.empty() || !change.joined.empty() || !change.removals.empty() ||
+         std::ranges::any_of(change.conditions, [](const PathCondition& condition) { return !condition.version.empty(); }) ||
+         std::ranges::count(change.attributes, ChangedAttribute::kVersionXattr, &AttributeChange::kind) > 0;
+}
 
 Result<bool> HoldsNow(FileSystem& files, const PathCondition& condition) {
   const Result<FileStatus> file = files.StatLink(condition.path);
@@ -55,6 +66,7 @@ Status ChangeOneFile(FileSystem& files, const std::string& path, const Attribute
       const Status removed = files.RemoveXattr(path, change.xattr.name);
       return removed.code() == Code::kFailedPrecondition ? OkStatus() : removed;
     }
+    case ChangedAttribute::kVersionXattr: return CannotChangeInSteps();
     case ChangedAttribute::kChangeMode: return files.SetPermission(path, change.mode);
     case ChangedAttribute::kChangeOwner: return files.SetOwner(path, change.owner, "");
   }
@@ -96,6 +108,7 @@ Status ChangeFileByFile(FileSystem& files, std::vector<AttributeChange> changes,
 }
 
 Result<ChangeOutcome> ChangeInSteps(FileSystem& files, const AtomicChange& change) {
+  if (NeedsOneStep(change)) return CannotChangeInSteps();
   TUSK_TRY(TouchBeforeRenames(files, change));
   for (const PathCondition& condition : change.conditions) {
     TUSK_ASSIGN(const bool holds, HoldsNow(files, condition));
@@ -135,6 +148,14 @@ Result<ChangeOutcome> ChangeAtomically(FileSystem& files, const AtomicChange& ch
     return ChangeTopsFirst(*remote, change);
   TUSK_TRY(sent);
   return ChangeOutcome();
+}
+
+Status CloseAtomically(OutputStream& stream, const std::vector<PathCondition>& conditions,
+                       const std::vector<AttributeChange>& attributes) {
+  auto* const remote = dynamic_cast<DfsOutputStream*>(&stream);
+  if (remote == nullptr)
+    return {Code::kUnimplemented, "cannot close " + stream.file().path + " with conditions: it is no plain DFS file"};
+  return remote->CloseWith({.conditions = conditions, .attributes = attributes});
 }
 
 std::string PathAfterRenames(const std::vector<RenameStep>& renames, std::string path) {

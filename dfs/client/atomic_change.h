@@ -1,7 +1,8 @@
 // Renames files and changes attributes in one log entry of the NameNode, if some conditions hold at that moment.
 //
 // During a rolling upgrade from 0.2.0, and on a file system without a NameNode, only the renames are one step. The conditions are
-// then checked just before it, and the attributes are changed just after it.
+// then checked just before it, and the attributes are changed just after it. Versions, new directories, joins and removals are then
+// refused with kUnimplemented.
 // Errors: FailedCondition, and those of RenameAll and of the attributes' own requests.
 // Thread: any.
 #pragma once
@@ -16,7 +17,7 @@
 
 namespace tusk::dfs {
 
-// The paths of conditions and attributes are those before the renames.
+// The order is: conditions, new directories, the join, attributes, removals, renames.
 struct AtomicChange {
   std::vector<PathCondition> conditions{};
   std::vector<AttributeChange> attributes{};
@@ -25,6 +26,12 @@ struct AtomicChange {
   size_t touched_renames = 0;
   // Whether safe mode is an error at once, whatever the client's options say.
   bool fails_in_safe_mode = false;
+  // The parent of each must exist by then, and it must not.
+  std::vector<std::string> directories{};
+  // The blocks of the other files are appended to the first one, as by Concat.
+  std::vector<std::string> joined{};
+  // These files and empty directories are deleted for good. One that does not exist is no error.
+  std::vector<std::string> removals{};
 
   bool operator==(const AtomicChange&) const = default;
 };
@@ -36,6 +43,11 @@ struct ChangeOutcome {
 };
 
 Result<ChangeOutcome> ChangeAtomically(FileSystem& files, const AtomicChange& change);
+
+// Closes a new file if the conditions hold, and changes the attributes in the same step, before the file takes the path that it
+// becomes (CreateOptions). After an error the stream is given up, as after a failed Close.
+Status CloseAtomically(OutputStream& stream, const std::vector<PathCondition>& conditions,
+                       const std::vector<AttributeChange>& attributes);
 
 // Returns the path that `path` has after the renames.
 std::string PathAfterRenames(const std::vector<RenameStep>& renames, std::string path);

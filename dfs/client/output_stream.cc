@@ -2,6 +2,7 @@
 
 #include "common/base/try.h"
 #include "dfs/client/paced_writes.h"
+#include "dfs/protocol/atomic_change_wire.h"
 #include "dfs/protocol/convert.h"
 
 namespace tusk::dfs {
@@ -86,25 +87,27 @@ Status DfsOutputStream::SettleWith(uint16_t flags) {
 Status DfsOutputStream::Flush() { return SettleWith(0); }
 Status DfsOutputStream::Sync() { return SettleWith(kSyncPacket); }
 
-Status DfsOutputStream::Close() {
+Status DfsOutputStream::CloseWith(const AtomicChange& change) {
   if (closed_) return failed_;
   closed_ = true;
-  const Status status = failed_.ok() ? Keep(Complete()) : failed_;
+  const Status status = failed_.ok() ? Keep(Complete(change)) : failed_;
   context_->Unregister(this);
   if (!status.ok()) context_->namenode().GiveUp(file_.inode);
   return status;
 }
 
-Status DfsOutputStream::Complete() {
+Status DfsOutputStream::Complete(const AtomicChange& change) {
   if (current_ || writer_.in_block()) TUSK_TRY(ShipCurrent(kLastPacket));
   TUSK_TRY(writer_.Settle());
   TUSK_TRY(writer_.GiveBackUnused());
   const Block last = writer_.previous();
+  const bool is_atomic = !change.conditions.empty() || !change.attributes.empty();
   const Status completed = context_->namenode().Change(
-      kComplete,
+      is_atomic ? kAtomicComplete : kComplete,
       [&](auto request) {
         request.setInode(file_.inode.value());
         ToWire(last, request.initLast());
+        if (is_atomic) ToWire(change.conditions, change.attributes, request);
       },
       NameNodeLink::SafeMode::kWait);
   return completed.ok() ? completed : completed.WithContext("cannot close " + file_.path);

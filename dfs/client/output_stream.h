@@ -7,6 +7,7 @@
 #include <memory>
 #include <string>
 
+#include "dfs/client/atomic_change.h"
 #include "dfs/client/block_writer.h"
 #include "dfs/client/file_system.h"
 
@@ -27,7 +28,9 @@ class DfsOutputStream final : public OutputStream, private OpenWriter {
   Status Write(std::span<const std::byte> data) override;
   Status Flush() override;
   Status Sync() override;
-  Status Close() override;
+  Status Close() override { return CloseWith({}); }
+  // Uses only the conditions and attributes of the change.
+  Status CloseWith(const AtomicChange& change);
   uint64_t position() const override { return position_; }
   const FileStatus& file() const override { return file_; }
 
@@ -37,7 +40,7 @@ class DfsOutputStream final : public OutputStream, private OpenWriter {
   void BeginRepair(const PipelineRepair& repair) override { writer_.BeginRepair(repair); }
   Status WriteBytes(std::span<const std::byte> data);
   Status SettleWith(uint16_t flags);
-  Status Complete();
+  Status Complete(const AtomicChange& change);
   Status ShipCurrent(uint16_t flags);
   void BeginPacket();
   Status Keep(Status status);  // makes an error stick

@@ -300,6 +300,10 @@ Status RemoteFileSystem::Rename(const std::string& from, const std::string& to, 
 
 namespace {
 
+void FillPaths(const std::vector<std::string>& paths, capnp::List<capnp::Text>::Builder out) {
+  for (unsigned i = 0; i < out.size(); ++i) out.set(i, paths[i]);
+}
+
 template <class Request>
 void FillRenameSteps(const std::vector<RenameStep>& steps, uint16_t umask, Request request) {
   auto list = request.initSteps(static_cast<unsigned>(steps.size()));
@@ -319,10 +323,11 @@ Status RemoteFileSystem::RenameAll(const std::vector<RenameStep>& steps) {
 
 Status RemoteFileSystem::Send(const AtomicChange& change) {
   const auto fill = [&](auto request) {
-    auto conditions = request.initConditions(static_cast<unsigned>(change.conditions.size()));
-    for (unsigned i = 0; i < conditions.size(); ++i) ToWire(change.conditions[i], conditions[i]);
-    auto attributes = request.initAttributes(static_cast<unsigned>(change.attributes.size()));
-    for (unsigned i = 0; i < attributes.size(); ++i) ToWire(change.attributes[i], attributes[i]);
+    ToWire(change.conditions, change.attributes, request);
+    FillPaths(change.directories, request.initDirectories(static_cast<unsigned>(change.directories.size())));
+    request.setUmask(context_->options().umask);
+    FillPaths(change.joined, request.initJoined(static_cast<unsigned>(change.joined.size())));
+    FillPaths(change.removals, request.initRemovals(static_cast<unsigned>(change.removals.size())));
     FillRenameSteps(change.renames, context_->options().umask, request);
     request.setTouchedSteps(static_cast<uint32_t>(change.touched_renames));
   };

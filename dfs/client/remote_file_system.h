@@ -9,6 +9,7 @@
 #include "dfs/client/client_context.h"
 #include "dfs/client/file_system.h"
 #include "dfs/client/uri.h"
+#include "dfs/client/versioned_listing.h"
 #include "dfs/protocol/namenode.capnp.h"
 
 namespace tusk::dfs {
@@ -69,6 +70,8 @@ class RemoteFileSystem final : public FileSystem {  // one for each of its funct
   // These are the requests of atomic_change.h.
   Status Send(const AtomicChange& change);
   Result<std::string> AskLocation(InodeId inode);
+  // versioned_listing.cc
+  Result<VersionedListing> AskVersions(const VersionQuery& query);
   // remote_snapshots.cc
   Status AllowSnapshots(const std::string& path, bool allow) override;
   Result<std::string> CreateSnapshot(const std::string& path, const std::string& name) override;

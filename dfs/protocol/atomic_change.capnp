@@ -11,6 +11,7 @@ struct PathCondition {
   children @3 :Int64 = -1;   # -1: any number
   xattrName @4 :Data;        # empty: no condition on an attribute
   xattrValue @5 :Data;
+  version @6 :Data;          # empty: any
 }
 
 struct AttributeChange {

@@ -17,6 +17,7 @@ namespace tusk::dfs {
 
 // These bound the work of one entry. The last one counts every visit of a file or directory in a tree.
 inline constexpr size_t kMaxConditions = 100'000, kMaxAttributeChanges = 20'000, kMaxAttributeVisits = 100'000;
+inline constexpr size_t kMaxJoinedFiles = 10'000, kMaxRemovals = 1000, kMaxNewDirectories = 1000;
 
 // A symbolic link at the end of the path is not followed. The caller needs the rights to read what the condition compares.
 struct PathCondition {
@@ -26,6 +27,8 @@ struct PathCondition {
   std::optional<uint32_t> children{};
   // An attribute that is not set counts as empty.
   std::optional<Xattr> xattr{};
+  // As dfs/client/versioned_listing.h returns it. Empty means any.
+  std::string version{};
 
   static PathCondition Absent(std::string path) { return {.path = std::move(path), .exists = false}; }
   bool operator==(const PathCondition&) const = default;
@@ -39,9 +42,19 @@ inline bool IsFailedCondition(const Status& status) { return status.code() == Co
 
 // Each needs the same rights as the request that makes this change alone.
 struct AttributeChange {
-  // kStampXattr appends the time of the change to the value, in milliseconds and decimal digits. kRemoveXattr accepts that
-  // the attribute is not set.
-  enum class Kind : uint8_t { kModifyAcl, kRemoveAclEntries, kWriteXattr, kStampXattr, kRemoveXattr, kChangeMode, kChangeOwner };
+  enum class Kind : uint8_t {
+    kModifyAcl,
+    kRemoveAclEntries,
+    kWriteXattr,
+    // Appends the time of the change to the value, in milliseconds and decimal digits.
+    kStampXattr,
+    // Accepts that the attribute is not set.
+    kRemoveXattr,
+    kChangeMode,
+    kChangeOwner,
+    // Appends the version of the file or directory to the value, so that a reader can tell whether the attribute is outdated.
+    kVersionXattr,
+  };
   // kDirectories and kFiles mean those of the whole tree at `path`, including its top. Symbolic links are skipped.
   enum class Scope : uint8_t { kItself, kDirectories, kFiles };
 

@@ -24,6 +24,7 @@ void ToWire(const PathCondition& condition, wire::PathCondition::Builder out) {
   out.setExists(condition.exists);
   if (condition.inode) out.setInode(condition.inode->value());
   if (condition.children) out.setChildren(*condition.children);
+  if (!condition.version.empty()) out.setVersion(AsData(condition.version));
   if (!condition.xattr) return;
   out.setXattrName(AsData(condition.xattr->name));
   out.setXattrValue(AsData(condition.xattr->value));
@@ -48,7 +49,7 @@ void ToWire(const AttributeChange& change, wire::AttributeChange::Builder out) {
 }
 
 Result<PathCondition> FromWire(wire::PathCondition::Reader condition) {
-  PathCondition read{.exists = condition.getExists()};
+  PathCondition read{.exists = condition.getExists(), .version = AsString(condition.getVersion())};
   TUSK_ASSIGN(read.path, NormalizePath(AsString(condition.getPath())));
   if (condition.getInode() != 0) read.inode = InodeId(condition.getInode());
   const int64_t children = condition.getChildren();
@@ -69,7 +70,7 @@ Result<AttributeChange> FromWire(wire::AttributeChange::Reader change) {
                        .owner = AsString(change.getOwner())};
   TUSK_ASSIGN(read.path, NormalizePath(AsString(change.getPath())));
   const auto entries = change.getEntries();
-  if (read.kind > AttributeChange::Kind::kChangeOwner || read.scope > AttributeChange::Scope::kFiles || read.mode > 07777 ||
+  if (read.kind > AttributeChange::Kind::kVersionXattr || read.scope > AttributeChange::Scope::kFiles || read.mode > 07777 ||
       entries.size() > kMaxEntriesOfChange)
     return UnknownAttributeChange(read.path);
   for (const auto entry : entries) {

@@ -96,6 +96,9 @@ inline constexpr NameNodeMethod<wire::CreateSymlinkRequest, wire::CreateSymlinkR
 inline constexpr NameNodeMethod<wire::RenameAllRequest, wire::RenameAllReply> kRenameAll{48, "rename_all", "renameAll"};
 inline constexpr NameNodeMethod<wire::AtomicChangeRequest, wire::AtomicChangeReply> kAtomicChange{66, "atomic_change",
                                                                                                   "renameAll"};
+inline constexpr NameNodeMethod<wire::CompleteRequest, wire::CompleteReply> kAtomicComplete{67, "atomic_complete", "complete"};
+inline constexpr NameNodeMethod<wire::ListVersionsRequest, wire::ListVersionsReply> kListVersions{68, "list_versions",
+                                                                                                  "getfileinfo"};
 inline constexpr NameNodeMethod<wire::WatchPathsRequest, wire::WatchPathsReply> kWatchPaths{58, "watch_paths",
                                                                                             rpc::Callers::kUsers};
 inline constexpr NameNodeMethod<wire::AwaitChangesRequest, wire::AwaitChangesReply> kAwaitChanges{59, "await_changes",
@@ -135,6 +138,6 @@ using NameNodeMethods =
                kGetXattrs, kSetQuota, kSnapshot, kListSnapshots, kSnapshotDiff, kExpunge, kSetUserQuota, kUserQuotas,
                kSetStoragePolicy, kSatisfyStoragePolicy, kCreateSymlink, kRenameAll, kRefreshNodes, kTellDataNode, kOpenFiles,
                kFindBlock, kMetaSave, kSettings, kRegister, kHeartbeat, kBlockReport, kBlockEvents, kCommitRecovery, kAwaitOrders,
-               kPrepareBackup, kRestoreInodes, kWatchPaths, kAwaitChanges, kAtomicChange>;
+               kPrepareBackup, kRestoreInodes, kWatchPaths, kAwaitChanges, kAtomicChange, kAtomicComplete, kListVersions>;
 
 }  // namespace tusk::dfs

@@ -132,6 +132,9 @@ struct CompleteRequest {  # closes the file; waits until each block has min_repl
   caller @0 :Types.CallerId;
   inode @1 :UInt64;
   last @2 :Types.Block;     # with its length; id 0: the file is empty
+  # These are sent with the method atomic_complete, which an earlier NameNode refuses. errors: as for AtomicChangeRequest
+  conditions @3 :List(Atomic.PathCondition);    # if one does not hold, the file stays open
+  attributes @4 :List(Atomic.AttributeChange);  # changed when the file is closed, and before it takes the path that it becomes
 }
 struct CompleteReply { status @0 :Types.FileStatus; }
 
@@ -170,6 +173,10 @@ struct AtomicChangeRequest {
   attributes @2 :List(Atomic.AttributeChange);
   steps @3 :List(RenameAllRequest.Step);
   touchedSteps @4 :UInt32;
+  joined @5 :List(Text);
+  removals @6 :List(Text);
+  directories @7 :List(Text);
+  umask @8 :UInt16;         # for the directories
 }
 struct AtomicChangeReply {}
 
@@ -388,6 +395,30 @@ struct ListReply {
   }
   entries @0 :List(Entry);  # ordered by name (bytes)
   more @1 :Bool;
+}
+
+struct ListVersionsRequest {
+  # Follows a path as far as it exists, but through no symlink, and returns what it has reached (dfs/client/versioned_listing.h).
+  caller @0 :Types.CallerId;
+  path @1 :Text;
+  xattr @2 :Text;           # the name of the attribute to return
+  limit @3 :UInt32;         # of children, and at most dfs.list_limit; 0: none
+  prefix @4 :Data;          # of their names
+  first @5 :Data;           # the smallest name to return
+  readOffset @6 :UInt64;    # if the path is a file, locate its blocks in this range
+  readLength @7 :UInt64;
+}
+struct ListVersionsReply {
+  struct Entry {
+    status @0 :Types.FileStatus;
+    version @1 :Text;
+    xattr @2 :Data;         # empty: it is not set, or the caller may not read it
+    readable @3 :Bool;
+  }
+  reached @0 :Entry;
+  children @1 :List(Entry); # ordered by name (bytes)
+  more @2 :Bool;
+  locations @3 :LocationsReply;
 }
 
 struct LocationsRequest {  # blocks that intersect [offset, offset + length)

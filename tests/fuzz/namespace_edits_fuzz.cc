@@ -287,6 +287,15 @@ std::vector<std::string> Seeds() {
                 edit.getRenameAll().initAttributes(1)[0]);
   });
   Add(&job, [](edit::Edit::Builder edit) {
+    auto change = edit.initRenameAll();
+    change.setDirectories({Data("/made"), Data("/made/empty")});
+    change.setJoined({Data("/first"), Data("/second")});
+    change.setRemovals({Data("/made/empty")});
+    dfs::ToWire(
+        dfs::AttributeChange{.kind = dfs::AttributeChange::Kind::kVersionXattr, .path = "/first", .xattr = {"user.of", "v"}},
+        change.initAttributes(1)[0]);
+  });
+  Add(&job, [](edit::Edit::Builder edit) {
     auto publish = edit.initPublish();
     publish.setJob(Data("job_1_0002"));
     publish.setDirectory(Data("/new/out"));

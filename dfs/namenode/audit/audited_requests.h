@@ -48,13 +48,21 @@ void NameRenames(const Request& r, AuditRecord& record) {
     to.append(to.empty() ? "[" : ", ").append(View(step.getTo()));
   }
   if constexpr (requires { r.getAttributes(); }) {
-    // A path whose attributes change appears as a rename to itself.
+    // A path whose attributes change appears as a rename to itself, and a new or removed one as a rename from or to null.
     std::string_view last;
     for (const auto change : r.getAttributes()) {
       const std::string_view path(change.getPath().asChars().begin(), change.getPath().size());
       if (std::exchange(last, path) == path) continue;
       from.append(from.empty() ? "[" : ", ").append(path);
       to.append(to.empty() ? "[" : ", ").append(path);
+    }
+    for (const Text path : r.getDirectories()) {
+      from.append(from.empty() ? "[null" : ", null");
+      to.append(to.empty() ? "[" : ", ").append(View(path));
+    }
+    for (const Text path : r.getRemovals()) {
+      from.append(from.empty() ? "[" : ", ").append(View(path));
+      to.append(to.empty() ? "[null" : ", null");
     }
   }
   record.src = from.append("]");
@@ -89,6 +97,10 @@ inline void Refine(const wire::SnapshotRequest::Reader& r, AuditRecord& record) 
 }
 inline void Refine(const wire::StatRequest::Reader& r, AuditRecord& record) {
   if (r.getLink()) record.cmd = "getfilelinkinfo";
+}
+inline void Refine(const wire::ListVersionsRequest::Reader& r, AuditRecord& record) {
+  if (r.getLimit() > 0) record.cmd = "listStatus";
+  if (r.getReadLength() > 0) record.cmd = "open";
 }
 inline void Refine(const wire::GetXattrsRequest::Reader& r, AuditRecord& record) {
   if (r.getNamesOnly()) record.cmd = "listXAttrs";

@@ -106,6 +106,8 @@ struct BlockOfFile {
   inode @0 :UInt64;
   block @1 :Block;
   nodes @2 :List(UInt64);    # updatePipeline
+  conditions @3 :List(Atomic.PathCondition);    # complete: checked first
+  attributes @4 :List(Atomic.AttributeChange);  # complete: changed before the file takes its final path
 }
 
 struct Rename {
@@ -127,6 +129,10 @@ struct RenameAll {           # closed files and folders, in this order, to names
   conditions @1 :List(Atomic.PathCondition);    # checked first
   attributes @2 :List(Atomic.AttributeChange);  # changed before the renames
   touchedSteps @3 :UInt32;   # the sources of so many first steps get the entry's time as their time of modification
+  joined @4 :List(Data);     # before the attributes, the blocks of the others are appended to the first
+  removals @5 :List(Data);   # files and empty directories, deleted for good just before the renames
+  directories @6 :List(Data);  # made just after the conditions are checked
+  umask @7 :UInt16;          # for them
 }
 
 struct Delete {

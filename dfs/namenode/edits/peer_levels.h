@@ -21,7 +21,7 @@ namespace tusk::dfs::namenode {
 // Releases up to 0.2.0 have the level 0. This one has added `inherits` and `umask` to Publish and RenameAll,
 // and `alignedOnly` to Append.
 inline constexpr uint16_t kInheritanceLevel = 1;
-// This one has added `conditions`, `attributes` and `touchedSteps` to RenameAll.
+// This one has added the parts of an atomic change to RenameAll and Complete.
 inline constexpr uint16_t kAtomicChangeLevel = 2;
 inline constexpr uint16_t kEditLevel = kAtomicChangeLevel;
 

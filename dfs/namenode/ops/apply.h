@@ -4,6 +4,7 @@
 // transaction's changes. Thread: namespace loop.
 #pragma once
 
+#include <span>
 #include <string_view>
 
 #include "dfs/namenode/edits/edit.capnp.h"
@@ -42,6 +43,23 @@ struct Renaming {  // as edit::Rename
   uint64_t inode = 0;
 };
 Status ApplyRename(Transaction& tx, const EditContext& context, const Renaming& renaming);
+struct NewDirectory {  // as edit::Mkdirs
+  std::string_view path;
+  bool with_parents = false;
+  uint16_t mode = 0, unmasked = 0;
+};
+Status ApplyMkdirs(Transaction& tx, const EditContext& context, const NewDirectory& directory);
+struct Deletion {  // as edit::Delete
+  std::string_view path, trash{};
+  bool recursive = false;
+  uint64_t inode = 0;
+};
+struct Deleted {
+  bool existed = false;
+  InodeId in_trash{};
+};
+Result<Deleted> ApplyDelete(Transaction& tx, const EditContext& context, const Deletion& deletion);
+Status ApplyConcat(Transaction& tx, const EditContext& context, std::string_view path, std::span<const std::string_view> parts);
 // These change one inode, after checking the caller's rights. `how` is as in edit::SetXattr, and an empty name stays as it is.
 Status ApplyAcl(Transaction& tx, const Identity& who, std::string_view path, AclChange change, const AclEntries& entries);
 Status ApplyXattr(Transaction& tx, const Identity& who, std::string_view path, Xattr xattr, uint8_t how);

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "common/storage/crc32c.h"
 #include "dfs/namenode/namespace/xattrs.h"
 #include "dfs/protocol/atomic_change_wire.h"
 #include "dfs/protocol/path.h"
@@ -23,6 +24,7 @@ Status CheckAttributeChange(const AttributeChange& change) {
   switch (change.kind) {
     case AttributeKind::kWriteXattr:
     case AttributeKind::kStampXattr:
+    case AttributeKind::kVersionXattr:
       TUSK_TRY(CheckXattrName(change.xattr.name));
       return CheckSettableXattr(change.path, change.xattr.name, change.xattr.value.size());
     case AttributeKind::kRemoveXattr: return CheckXattrName(change.xattr.name);
@@ -38,6 +40,10 @@ Result<bool> ConditionHolds(const View& view, const Identity& who, const PathCon
   TUSK_TRY(found.status());
   if (!condition.exists || condition.inode.value_or(found->id) != found->id) return false;
   if (condition.children.value_or(found->inode.children) != found->inode.children) return false;
+  // A file that is being written has more bytes than its version says.
+  if (!condition.version.empty() &&
+      (found->inode.under_construction || condition.version != VersionOf(view, found->id, found->inode)))
+    return false;
   if (!condition.xattr) return true;
   TUSK_TRY(CheckMayUse(who, condition.xattr->name));
   const Xattrs xattrs = FindXattrs(view, found->id, found->inode);
@@ -55,6 +61,10 @@ Status ChangeAttributeOf(Transaction& tx, const EditContext& context, const std:
     case AttributeKind::kWriteXattr: return ApplyXattr(tx, who, path, change.xattr, kSet);
     case AttributeKind::kStampXattr:
       return ApplyXattr(tx, who, path, {change.xattr.name, change.xattr.value + std::to_string(context.time_ms)}, kSet);
+    case AttributeKind::kVersionXattr: {
+      TUSK_ASSIGN(const Found found, FindAllowed(tx, who, path, {}));
+      return ApplyXattr(tx, who, path, {change.xattr.name, change.xattr.value + VersionOf(tx, found.id, found.inode)}, kSet);
+    }
     case AttributeKind::kRemoveXattr: {
       const Status removed = ApplyXattr(tx, who, path, change.xattr, kUnset);
       return removed.code() == Code::kFailedPrecondition ? OkStatus() : removed;
@@ -92,33 +102,48 @@ Status ChangeAttributesInTree(Transaction& tx, const EditContext& context, const
 
 }  // namespace
 
-Status FillAtomicChange(const Core& core, wire::AtomicChangeRequest::Reader request, edit::RenameAll::Builder edit) {
+Status CheckAtomicChange(const Core& core, size_t conditions, size_t attributes) {
   TUSK_ASSIGN(const uint16_t level, core.peer_levels.CommonLevel(core.replication.addresses(), core.replication.own_address()));
   if (level < kAtomicChangeLevel)
     return Status(Code::kUnimplemented, "cannot make an atomic change: a NameNode has an earlier release; upgrade it");
-  const auto conditions = request.getConditions();
-  const auto attributes = request.getAttributes();
-  if (conditions.size() > kMaxConditions)
-    return InvalidArgument("cannot check " + std::to_string(conditions.size()) + " conditions in one step; name at most " +
+  if (conditions > kMaxConditions)
+    return InvalidArgument("cannot check " + std::to_string(conditions) + " conditions in one step; name at most " +
                            std::to_string(kMaxConditions));
-  if (attributes.size() > kMaxAttributeChanges) return TooManyAttributes();
-  auto logged_conditions = edit.initConditions(conditions.size());
-  for (unsigned i = 0; i < conditions.size(); ++i) {
-    TUSK_ASSIGN(const PathCondition condition, FromWire(conditions[i]));
-    ToWire(condition, logged_conditions[i]);
+  return attributes > kMaxAttributeChanges ? TooManyAttributes() : OkStatus();
+}
+
+Status CopyConditions(WireConditions::Reader from, WireConditions::Builder to) {
+  for (unsigned i = 0; i < from.size(); ++i) {
+    TUSK_ASSIGN(const PathCondition condition, FromWire(from[i]));
+    ToWire(condition, to[i]);
   }
-  auto logged_attributes = edit.initAttributes(attributes.size());
-  for (unsigned i = 0; i < attributes.size(); ++i) {
-    TUSK_ASSIGN(const AttributeChange change, FromWire(attributes[i]));
-    TUSK_TRY(CheckAttributeChange(change));
-    ToWire(change, logged_attributes[i]);
-  }
-  edit.setTouchedSteps(request.getTouchedSteps());
   return OkStatus();
 }
 
-Status CheckConditions(const View& view, const Identity& who, edit::RenameAll::Reader edit) {
-  for (const auto logged : edit.getConditions()) {
+Status CopyAttributes(WireAttributes::Reader from, WireAttributes::Builder to) {
+  for (unsigned i = 0; i < from.size(); ++i) {
+    TUSK_ASSIGN(const AttributeChange change, FromWire(from[i]));
+    TUSK_TRY(CheckAttributeChange(change));
+    ToWire(change, to[i]);
+  }
+  return OkStatus();
+}
+
+// No two blocks have the same id, and each append or cut within a block raises its generation.
+std::string VersionOf(const View& view, InodeId id, const Inode& inode) {
+  if (inode.is_directory) {
+    const std::string settings = inode.owner + '/' + inode.group + '/' + std::to_string(inode.mode) + '/' +
+                                 std::to_string(inode.storage_policy) + (inode.has_quota ? "/quota/" : "//") + inode.acl;
+    return "d" + std::to_string(storage::Crc32c(settings.data(), settings.size()));
+  }
+  std::string version = std::to_string(inode.length);
+  if (inode.block_count == 0) return version;
+  const std::optional<BlockRecord> last = FindBlock(view, id, inode.block_count - 1);
+  return last ? version + '.' + std::to_string(last->id.value()) + '.' + std::to_string(last->generation.value()) : version;
+}
+
+Status CheckConditions(const View& view, const Identity& who, WireConditions::Reader conditions) {
+  for (const auto logged : conditions) {
     TUSK_ASSIGN(const PathCondition condition, FromWire(logged));
     TUSK_ASSIGN(const bool holds, ConditionHolds(view, who, condition));
     if (!holds) return FailedCondition(condition.path);
@@ -126,9 +151,9 @@ Status CheckConditions(const View& view, const Identity& who, edit::RenameAll::R
   return OkStatus();
 }
 
-Status ChangeAttributes(Transaction& tx, const EditContext& context, edit::RenameAll::Reader edit) {
+Status ChangeAttributes(Transaction& tx, const EditContext& context, WireAttributes::Reader attributes) {
   size_t visits = 0;
-  for (const auto logged : edit.getAttributes()) {
+  for (const auto logged : attributes) {
     TUSK_ASSIGN(const AttributeChange change, FromWire(logged));
     TUSK_TRY(CheckAttributeChange(change));
     TUSK_TRY(change.scope == AttributeChange::Scope::kItself ? ChangeAttributeOf(tx, context, change.path, change)

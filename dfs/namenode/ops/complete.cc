@@ -1,6 +1,7 @@
 // complete: closes a file once DataNodes have reported enough replicas of each of its blocks.
 #include <algorithm>
 
+#include "dfs/namenode/ops/atomic_change.h"
 #include "dfs/namenode/ops/operation.h"
 #include "dfs/protocol/convert.h"
 
@@ -27,6 +28,7 @@ Status TakePath(Transaction& tx, const EditContext& context, const OpenFile& fil
 Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::COMPLETE> entry, Answer& answer) {
   const auto edit = entry.getComplete();
   TUSK_ASSIGN(OpenFile && file, FindOpenFile(tx, InodeId(edit.getInode()), context.client));
+  TUSK_TRY(CheckConditions(tx, context.who, edit.getConditions()));
   const Block last = FromEdit(edit.getBlock());
   if (last.id != BlockId()) {
     TUSK_TRY(CheckLastBlock(tx, file, last));
@@ -36,6 +38,7 @@ Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::COMPL
   }
   const auto lease = FindLease(tx, file.id);
   CloseFile(tx, context, file);
+  TUSK_TRY(ChangeAttributes(tx, context, edit.getAttributes()));
   answer.inode = file.id;
   answer.record = file.inode;
   if (!lease->becomes.empty()) {
@@ -107,12 +110,17 @@ Task<Status> Serve(Core& core, const CallContext& call, Request<kComplete> reque
                    auto complete = edit.initComplete();
                    complete.setInode(request.getInode());
                    SetEditBlock(FromRequest(request.getLast()), complete.initBlock());
-                   return OkStatus();
+                   const bool is_atomic = request.hasConditions() || request.hasAttributes();
+                   return is_atomic ? FillAtomicChange(core, request, complete) : OkStatus();
                  }));
   if (!answer.record) co_return Internal("the kept answer is not that of a complete; the client used one sequence number twice");
   const std::string path = FullPath(core.state->view(), answer.inode);
   StatusToWire(answer.inode, *answer.record, path, reply.initStatus());
   co_return OkStatus();
+}
+
+Task<Status> Serve(Core& core, const CallContext& call, Request<kAtomicComplete> request, Reply<kAtomicComplete> reply) {
+  return Serve(core, call, Request<kComplete>(request), reply);
 }
 
 }  // namespace tusk::dfs::namenode

@@ -1,5 +1,5 @@
 // concat: the blocks of some files become the end of another one; one entry, no byte is copied.
-#include <algorithm>
+#include <set>
 
 #include "dfs/namenode/namespace/quota.h"
 #include "dfs/namenode/ops/operation.h"
@@ -12,15 +12,15 @@ namespace {
 constexpr uint32_t kMaxConcatSources = 1000;
 constexpr uint64_t kMaxConcatBlocks = 100'000;
 
-Result<OpenFile> FindSource(const View& view, const Identity& who, const OpenFile& target, const std::vector<OpenFile>& before,
-                            std::string_view path) {
+Result<OpenFile> FindSource(const View& view, const Identity& who, const OpenFile& target, std::string_view path,
+                            std::set<InodeId>* named) {
   auto source = FindClosedFile(view, who, path, {.target = kRead, .parent = kWrite, .removal = true}, "concatenate");
   if (!source.ok()) {
     if (source.status().code() != Code::kLeaseConflict) return source;
     return FailedPrecondition(source.status().message());
   }
-  const auto same = [&](const OpenFile& other) { return other.id == source->id; };
-  if (same(target) || std::any_of(before.begin(), before.end(), same)) {
+  const bool is_new = named->insert(source->id).second;
+  if (!is_new) {
     return InvalidArgument("cannot concatenate " + std::string(path) + ": it is named twice; name each file once");
   }
   if (source->inode.replication != target.inode.replication) {
@@ -33,9 +33,7 @@ Result<OpenFile> FindSource(const View& view, const Identity& who, const OpenFil
 
 }  // namespace
 
-Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::CONCAT> entry, Answer&) {
-  const auto edit = entry.getConcat();
-  const std::string_view path = BytesOf(edit.getTarget());
+Status ApplyConcat(Transaction& tx, const EditContext& context, std::string_view path, std::span<const std::string_view> parts) {
   auto found = FindClosedFile(tx, context.who, path, {.target = kWrite}, "concatenate to");
   if (!found.ok()) {
     return found.status().code() == Code::kLeaseConflict ? FailedPrecondition(found.status().message()) : found.status();
@@ -43,8 +41,9 @@ Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::CONCA
   OpenFile target = std::move(*found);
   std::vector<OpenFile> sources;
   uint64_t blocks = 0;
-  for (const auto source : edit.getSources()) {
-    TUSK_ASSIGN(OpenFile file, FindSource(tx, context.who, target, sources, BytesOf(source)));
+  std::set<InodeId> named{target.id};
+  for (const std::string_view part : parts) {
+    TUSK_ASSIGN(OpenFile file, FindSource(tx, context.who, target, part, &named));
     blocks += file.inode.block_count;
     sources.push_back(std::move(file));
   }
@@ -73,10 +72,14 @@ Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::CONCA
   return OkStatus();
 }
 
-namespace {
+Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::CONCAT> entry, Answer&) {
+  const auto edit = entry.getConcat();
+  std::vector<std::string_view> parts;
+  for (const auto source : edit.getSources()) parts.push_back(BytesOf(source));
+  return ApplyConcat(tx, context, BytesOf(edit.getTarget()), parts);
+}
 
-// Like Apply, by the limits of this file system.
-Status CheckBlocks(Core& core, const std::string& target, const std::vector<std::string>& sources) {
+Status CheckConcatBlocks(Core& core, const std::string& target, std::span<const std::string> sources) {
   const View& view = core.state->view();
   const auto to = FindPath(view, target);
   uint64_t blocks = to.ok() ? to->inode.block_count : 0;
@@ -87,8 +90,6 @@ Status CheckBlocks(Core& core, const std::string& target, const std::vector<std:
   return ResourceExhausted("cannot concatenate to " + target + ": it would have " + std::to_string(blocks) + " blocks; at most " +
                            std::to_string(core.options.max_blocks_per_file) + " are allowed here (dfs.max_blocks_per_file)");
 }
-
-}  // namespace
 
 Task<Status> Serve(Core& core, const CallContext&, Request<kConcat> request, Reply<kConcat>) {
   TUSK_CO_ASSIGN(const std::string target, NormalizePath(ToView(request.getTarget())));
@@ -103,7 +104,7 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kConcat> request, Rep
     paths.push_back(std::move(path));
   }
   TUSK_CO_TRY(co_await Mutate(core, request.getCaller(), [&](edit::Edit::Builder edit) -> Status {
-    if (Status allowed = CheckBlocks(core, target, paths); !allowed.ok()) return allowed;
+    if (Status allowed = CheckConcatBlocks(core, target, paths); !allowed.ok()) return allowed;
     auto concat = edit.initConcat();
     concat.setTarget(DataOf(target));
     auto list = concat.initSources(static_cast<unsigned>(paths.size()));

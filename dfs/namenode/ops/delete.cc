@@ -7,29 +7,35 @@
 
 namespace tusk::dfs::namenode {
 
-Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::DELETE> entry, Answer& answer) {
-  const auto edit = entry.getDelete();
-  const std::string_view path = BytesOf(edit.getPath());
+Result<Deleted> ApplyDelete(Transaction& tx, const EditContext& context, const Deletion& deletion) {
+  const std::string_view path = deletion.path;
   TUSK_ASSIGN(const Walk& walk, WalkPath(tx, path, AtEnd::kLink));
   TUSK_TRY(CheckAccess(tx, context.who, path, {.parent = kWrite, .removal = true}));
   if (walk.is_root()) return InvalidArgument("the root directory cannot be deleted; delete what lies in it");
-  if (!walk.exists()) return OkStatus();
-  TUSK_TRY(CheckNamed(walk, path, edit.getInode()));
-  if (walk.last_is_directory() && !edit.getRecursive() && GetInode(tx, walk.inode()).children > 0) {
+  if (!walk.exists()) return Deleted{};
+  TUSK_TRY(CheckNamed(walk, path, deletion.inode));
+  if (walk.last_is_directory() && !deletion.recursive && GetInode(tx, walk.inode()).children > 0) {
     return Status(Code::kNotEmpty,
                   "cannot delete " + std::string(path) + ": the directory is not empty; delete it recursively (-r)");
   }
   if (walk.last_is_directory()) TUSK_TRY(CheckHasNoSnapshots(tx, walk.inode(), path));
   // An empty directory is not missed, and whoever deletes a tree name by name would leave one beside each that the trash has
   // made.
-  const bool is_empty_directory = walk.last_is_directory() && !edit.getRecursive();
-  if (edit.getTrash().size() == 0 || is_empty_directory) {
+  const bool is_empty_directory = walk.last_is_directory() && !deletion.recursive;
+  if (deletion.trash.empty() || is_empty_directory) {
     RemoveTree(tx, walk.inode(), context.time_ms);
-  } else {
-    TUSK_TRY(MoveToTrash(tx, context, path, walk.inode(), BytesOf(edit.getTrash())));
-    answer.inode = walk.inode();
+    return Deleted{.existed = true};
   }
-  answer.deleted = true;
+  TUSK_TRY(MoveToTrash(tx, context, path, walk.inode(), deletion.trash));
+  return Deleted{.existed = true, .in_trash = walk.inode()};
+}
+
+Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::DELETE> entry, Answer& answer) {
+  const auto edit = entry.getDelete();
+  const Deletion deletion{BytesOf(edit.getPath()), BytesOf(edit.getTrash()), edit.getRecursive(), edit.getInode()};
+  TUSK_ASSIGN(const Deleted deleted, ApplyDelete(tx, context, deletion));
+  answer.deleted = deleted.existed;
+  answer.inode = deleted.in_trash;
   return OkStatus();
 }
 

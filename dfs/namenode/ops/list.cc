@@ -88,7 +88,13 @@ Task<Status> Serve(Core& core, const CallContext& call, Request<kList> request, 
       if (i > 0 && i % kListedAtOnce == 0) co_await asio::post(core.context, asio::use_awaitable);
       auto& [name, id] = names[i];
       auto inode = FindInode(view, id);
-      if (!inode || inode->parent != found.id || inode->name != name) continue;  // gone since the names were read
+      if (!inode || inode->parent != found.id || inode->name != name) {  // gone or replaced since the names were read
+        const auto successor = FindDirent(view, found.id, name);
+        if (!successor) continue;
+        id = successor->inode;
+        inode = FindInode(view, id);
+        if (!inode) continue;
+      }
       Child child{std::move(name), id, std::move(*inode), {}};
       if (!child.inode.is_directory && may_locate(child.inode)) child.blocks = Locate(core, request, id, host);
       blocks += child.blocks.size();

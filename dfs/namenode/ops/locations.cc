@@ -13,12 +13,6 @@ namespace {
 constexpr size_t kMaxFiles = 1000;
 constexpr unsigned kLocatedAtOnce = 50;  // before others have their turn
 
-struct Reader {
-  const Identity& who;
-  std::string_view host;
-  wire::CallerId::Reader caller;
-};
-
 // A reader takes a block for empty if none of its locations has it. So the dead nodes are named too, and fail the read, unless a
 // live one is known to have a replica.
 void AddDeadHolders(const Core& core, const BlockRecord& block, LocatedBlock& located) {
@@ -40,7 +34,9 @@ void AddDeadHolders(const Core& core, const BlockRecord& block, LocatedBlock& lo
   }
 }
 
-Status LocateFile(Core& core, const Reader& reader, const std::string& path, uint64_t begin, uint64_t length,
+}  // namespace
+
+Status LocateFile(Core& core, const FileReader& reader, const std::string& path, uint64_t begin, uint64_t length,
                   wire::LocationsReply::Builder reply) {
   TUSK_ASSIGN(const Found found, FindAllowed(core.state->visible(), reader.who, path, {.target = kRead}));
   if (found.inode.is_directory) {
@@ -71,8 +67,6 @@ Status LocateFile(Core& core, const Reader& reader, const std::string& path, uin
   return OkStatus();
 }
 
-}  // namespace
-
 LocatedBlock LocateOpenForReader(const Core& core, InodeId file, const BlockRecord& block, uint64_t offset,
                                  std::string_view host) {
   LocatedBlock located = core.blocks.locator.LocateOpen(block, offset, host);
@@ -83,7 +77,7 @@ LocatedBlock LocateOpenForReader(const Core& core, InodeId file, const BlockReco
 
 Task<Status> Serve(Core& core, const CallContext& call, Request<kLocations> request, Reply<kLocations> reply) {
   TUSK_CO_ASSIGN(const Identity who, Identify(core, request.getCaller()));
-  const Reader reader{who, HostOf(request.getCaller(), call), request.getCaller()};
+  const FileReader reader{who, HostOf(request.getCaller(), call), request.getCaller()};
   const auto more = request.getMore();
   if (request.getPath().size() > 0 || more.size() == 0) {
     TUSK_CO_ASSIGN(const std::string path, NormalizePath(ToView(request.getPath())));

@@ -4,13 +4,12 @@
 
 namespace tusk::dfs::namenode {
 
-Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::MKDIRS> entry, Answer&) {
-  const auto edit = entry.getMkdirs();
-  const std::string_view path = BytesOf(edit.getPath());
+Status ApplyMkdirs(Transaction& tx, const EditContext& context, const NewDirectory& directory) {
+  const std::string_view path = directory.path;
   TUSK_ASSIGN(Walk walk, WalkPath(tx, path));
   TUSK_TRY(CheckAccess(tx, context.who, path, {.parent = walk.exists() ? uint8_t{0} : kWrite}));
   if (walk.exists()) {
-    if (walk.last_is_directory() && edit.getParents()) return OkStatus();
+    if (walk.last_is_directory() && directory.with_parents) return OkStatus();
     return AlreadyExists("cannot make directory " + std::string(path) + ": a " +
                          (walk.last_is_directory() ? "directory" : "file") + " of this name exists; choose another path");
   }
@@ -18,16 +17,21 @@ Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::MKDIR
     return AlreadyExists("cannot make directory " + std::string(path) +
                          ": a symbolic link of this name exists, and leads to nothing; choose another path");
   }
-  if (!walk.parent_exists() && !edit.getParents()) {
+  if (!walk.parent_exists() && !directory.with_parents) {
     return NotFound("cannot make directory " + std::string(path) + ": " + std::string(PathParent(path)) +
                     " does not exist; make it first, or ask for missing parents (-p)");
   }
-  const uint16_t unmasked = edit.getUnmasked() != 0 ? edit.getUnmasked() : edit.getMode();
+  const uint16_t unmasked = directory.unmasked != 0 ? directory.unmasked : directory.mode;
   // The directories on the way are their maker's to use, whatever the last one shall be.
   const auto passable = [](uint16_t mode) { return static_cast<uint16_t>((mode & 0777) | 0300); };
-  AddMissingParents(tx, walk, {context.who.user, passable(edit.getMode()), context.time_ms, passable(unmasked)});
-  AddMissingDirectories(tx, walk, {context.who.user, edit.getMode(), context.time_ms, unmasked});
+  AddMissingParents(tx, walk, {context.who.user, passable(directory.mode), context.time_ms, passable(unmasked)});
+  AddMissingDirectories(tx, walk, {context.who.user, directory.mode, context.time_ms, unmasked});
   return OkStatus();
+}
+
+Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::MKDIRS> entry, Answer&) {
+  const auto edit = entry.getMkdirs();
+  return ApplyMkdirs(tx, context, {BytesOf(edit.getPath()), edit.getParents(), edit.getMode(), edit.getUnmasked()});
 }
 
 Task<Status> Serve(Core& core, const CallContext&, Request<kMkdirs> request, Reply<kMkdirs>) {

@@ -147,6 +147,17 @@ LocatedBlock LocateOpenForReader(const Core& core, InodeId file, const BlockReco
                                  std::string_view host);
 // Returns the file's last block if it is under construction.
 std::optional<BlockRecord> FindOpenBlock(const View& view, InodeId file);
+// kResourceExhausted: the target would have more than dfs.max_blocks_per_file.
+Status CheckConcatBlocks(Core& core, const std::string& target, std::span<const std::string> sources);
+
+struct FileReader {
+  const Identity& who;
+  std::string_view host;
+  wire::CallerId::Reader caller;
+};
+// Fills in the file's status, and those of its blocks that intersect the range or are being written.
+Status LocateFile(Core& core, const FileReader& reader, const std::string& path, uint64_t begin, uint64_t length,
+                  wire::LocationsReply::Builder reply);
 // Logs how many bytes of the open files below the directory are synced, so that a snapshot has them. kFailedPrecondition: no
 // DataNode of such a file is alive. kUnavailable: none has answered yet.
 Task<Status> NoteSyncedLengths(Core& core, InodeId directory, TimePoint deadline);

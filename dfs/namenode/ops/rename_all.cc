@@ -1,9 +1,10 @@
 // renameAll: files and folders take their new names in one entry, or none does. Each step finds what those before it have left, so that one thing can take
-// the place of another. atomic_change is the same with conditions and changes of attributes.
+// the place of another. atomic_change is the same with the other parts of dfs/client/atomic_change.h.
 #include "dfs/namenode/ops/atomic_change.h"
 #include "dfs/namenode/ops/inherit.h"
 #include "dfs/namenode/ops/operation.h"
 #include "dfs/namenode/ops/visit_tree.h"
+#include "dfs/protocol/atomic_change.h"
 #include "dfs/protocol/path.h"
 
 namespace tusk::dfs::namenode {
@@ -43,8 +44,14 @@ Status Touch(Transaction& tx, const EditContext& context, std::string_view path)
 
 Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::RENAME_ALL> entry, Answer&) {
   const auto edit = entry.getRenameAll();
-  TUSK_TRY(CheckConditions(tx, context.who, edit));
-  TUSK_TRY(ChangeAttributes(tx, context, edit));
+  TUSK_TRY(CheckConditions(tx, context.who, edit.getConditions()));
+  const auto mode = static_cast<uint16_t>(0777 & ~edit.getUmask());
+  for (const auto path : edit.getDirectories()) TUSK_TRY(ApplyMkdirs(tx, context, {BytesOf(path), false, mode, 0777}));
+  std::vector<std::string_view> joined;
+  for (const auto path : edit.getJoined()) joined.push_back(BytesOf(path));
+  if (joined.size() > 1) TUSK_TRY(ApplyConcat(tx, context, joined[0], std::span(joined).subspan(1)));
+  TUSK_TRY(ChangeAttributes(tx, context, edit.getAttributes()));
+  for (const auto path : edit.getRemovals()) TUSK_TRY(ApplyDelete(tx, context, {.path = BytesOf(path)}).status());
   uint32_t number = 0;
   for (const auto step : edit.getSteps()) {
     const std::string_view from = BytesOf(step.getFrom()), to = BytesOf(step.getTo());
@@ -71,6 +78,35 @@ Status FillRenameAll(const Core& core, capnp::List<wire::RenameAllRequest::Step>
     steps[i].setInherits(inherits);
     steps[i].setUmask(wanted[i].getUmask() & 0777);
   }
+  return OkStatus();
+}
+
+Result<std::vector<std::string>> NormalizePaths(capnp::List<capnp::Text>::Reader wanted, size_t limit, const std::string& verb) {
+  if (wanted.size() > limit) {
+    return InvalidArgument("cannot " + verb + " " + std::to_string(wanted.size()) + " files in one step; name at most " +
+                           std::to_string(limit));
+  }
+  std::vector<std::string> paths;
+  for (const auto path : wanted) {
+    TUSK_ASSIGN(paths.emplace_back(), NormalizePath(ToView(path)));
+  }
+  return paths;
+}
+
+void SetPaths(const std::vector<std::string>& paths, capnp::List<capnp::Data>::Builder out) {
+  for (unsigned i = 0; i < out.size(); ++i) out.set(i, DataOf(paths[i]));
+}
+
+Status FillChangedPaths(Core& core, wire::AtomicChangeRequest::Reader request, edit::RenameAll::Builder edit) {
+  TUSK_ASSIGN(const auto joined, NormalizePaths(request.getJoined(), kMaxJoinedFiles, "join"));
+  TUSK_ASSIGN(const auto removals, NormalizePaths(request.getRemovals(), kMaxRemovals, "remove"));
+  TUSK_ASSIGN(const auto directories, NormalizePaths(request.getDirectories(), kMaxNewDirectories, "make"));
+  for (const std::string& path : directories) TUSK_TRY(CheckNewPath(core, path));
+  if (!joined.empty()) TUSK_TRY(CheckConcatBlocks(core, joined[0], std::span(joined).subspan(1)));
+  SetPaths(directories, edit.initDirectories(static_cast<unsigned>(directories.size())));
+  edit.setUmask(request.getUmask() & 0777);
+  SetPaths(joined, edit.initJoined(static_cast<unsigned>(joined.size())));
+  SetPaths(removals, edit.initRemovals(static_cast<unsigned>(removals.size())));
   return OkStatus();
 }
 
@@ -103,6 +139,8 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kAtomicChange> reques
   TUSK_CO_TRY(co_await CheckRenames(core, request.getCaller(), wanted));
   const auto fill = [&](edit::Edit::Builder edit) {
     TUSK_TRY(FillAtomicChange(core, request, edit.initRenameAll()));
+    TUSK_TRY(FillChangedPaths(core, request, edit.getRenameAll()));
+    edit.getRenameAll().setTouchedSteps(request.getTouchedSteps());
     return FillRenameAll(core, wanted, edit.getRenameAll());
   };
   TUSK_CO_TRY(co_await Mutate(core, request.getCaller(), fill));

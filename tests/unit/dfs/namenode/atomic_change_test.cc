@@ -3,6 +3,7 @@
 
 #include "dfs/namenode/namespace/acl.h"
 #include "dfs/namenode/namespace/xattrs.h"
+#include "dfs/namenode/ops/atomic_change.h"
 #include "dfs/protocol/atomic_change_wire.h"
 #include "tests/unit/dfs/namenode/core_fixture.h"
 
@@ -22,16 +23,53 @@ class AtomicChanges : public CoreFixture {
                 const std::string& to = "/table/log/1") {
     return Call<kAtomicChange>([&](auto request) {
       FillCaller(request.initCaller(), client);
-      auto sent_conditions = request.initConditions(static_cast<unsigned>(conditions.size()));
-      for (unsigned i = 0; i < conditions.size(); ++i) ToWire(conditions[i], sent_conditions[i]);
-      auto sent_attributes = request.initAttributes(static_cast<unsigned>(attributes.size()));
-      for (unsigned i = 0; i < attributes.size(); ++i) ToWire(attributes[i], sent_attributes[i]);
+      ToWire(conditions, attributes, request);
       auto step = request.initSteps(1)[0];
       step.setFrom("/table/log/new");
       step.setTo(to);
       request.setTouchedSteps(1);
     });
   }
+  // Joins /parts/1 and /parts/2, which take the place of /table/part, and makes /table/new.
+  Status JoinParts(const std::string& removed) {
+    return Call<kAtomicChange>([&](auto request) {
+      FillCaller(request.initCaller(), client);
+      request.setDirectories({"/table/new"});
+      request.setUmask(027);
+      request.setJoined({"/parts/1", "/parts/2"});
+      request.setRemovals({"/table/part", removed.c_str()});
+      auto step = request.initSteps(1)[0];
+      step.setFrom("/parts/1");
+      step.setTo("/table/part");
+    });
+  }
+  Status CloseIf(InodeId file, const PathCondition& condition) {
+    return Call<kAtomicComplete>([&](auto request) {
+      FillCaller(request.initCaller(), client);
+      request.setInode(file.value());
+      ToWire({condition}, {{.kind = ChangeKind::kVersionXattr, .path = "/table/copy", .xattr = {"user.of", "v"}}}, request);
+    });
+  }
+  // Returns what was reached, and then the children's names.
+  std::vector<std::string> Listed(const std::string& path, uint32_t limit = 0, std::string_view prefix = "",
+                                  std::string_view first = "") {
+    capnp::MallocMessageBuilder message;
+    const auto fill = [&](auto request) {
+      FillCaller(request.initCaller(), client);
+      request.setPath(path);
+      request.setXattr("user.of");
+      request.setLimit(limit);
+      request.setPrefix(DataOf(prefix));
+      request.setFirst(DataOf(first));
+    };
+    EXPECT_EQ(Call<kListVersions>(fill, &message), OkStatus());
+    const auto reply = message.getRoot<wire::ListVersionsReply>().asReader();
+    std::vector<std::string> names{reply.getReached().getStatus().getName()};
+    for (const auto child : reply.getChildren()) names.emplace_back(child.getStatus().getName());
+    if (reply.getMore()) names.emplace_back("...");
+    return names;
+  }
+  std::string VersionAt(const std::string& path) { return VersionOf(core->state->view(), At(path).id, At(path).inode); }
   Found At(const std::string& path) { return *FindPath(core->state->view(), path); }
   Xattrs XattrsOf(const std::string& path) { return FindXattrs(core->state->view(), At(path).id, At(path).inode); }
   bool NamesAnn(const std::string& path) { return std::ranges::count(DecodeAcl(At(path).inode.acl), "ann", &AclEntry::name) > 0; }
@@ -93,6 +131,61 @@ TEST_F(AtomicChanges, KeepNoAttributeIfARenameFails) {
   EXPECT_EQ(Change({}, {mark_, Grant(ChangeScope::kDirectories)}, "/table/part").code(), Code::kAlreadyExists);
   EXPECT_FALSE(NamesAnn("/table"));
   EXPECT_THAT(XattrsOf("/table"), ::testing::IsEmpty());
+}
+
+TEST_F(AtomicChanges, JoinReplaceAndMakeDirectoriesTogetherOrNotAtAll) {
+  AddNodes(3);
+  WriteFile("/parts/1", {100});
+  WriteFile("/parts/2", {20});
+  EXPECT_EQ(JoinParts("/table/log").code(), Code::kNotEmpty);
+  EXPECT_EQ(At("/parts/1").inode.length, 100u);
+  EXPECT_EQ(At("/table").inode.children, 3u);
+  ASSERT_EQ(JoinParts("/missing"), OkStatus());
+  EXPECT_EQ(At("/table/part").inode.length, 120u);
+  EXPECT_EQ(At("/parts").inode.children, 0u);
+  EXPECT_EQ(At("/table/new").inode.mode, 0750);
+  const uint32_t digest = core->state->Digest();
+  Restart();
+  EXPECT_EQ(core->state->Digest(), digest);
+}
+
+TEST_F(AtomicChanges, CloseAFileOnlyIfTheConditionsHold) {
+  const InodeId old = At("/table/part").id, copy = *CreateFile("/table/copy", client, true, 3, true, "/table/part");
+  EXPECT_TRUE(IsFailedCondition(CloseIf(copy, PathCondition::Absent("/table/part"))));
+  EXPECT_TRUE(IsFailedCondition(CloseIf(copy, {.path = "/table/part", .version = "another"})));
+  EXPECT_EQ(At("/table/part").id, old);
+  ASSERT_EQ(CloseIf(copy, {.path = "/table/part", .inode = old, .version = VersionAt("/table/part")}), OkStatus());
+  EXPECT_EQ(At("/table/part").id, copy);
+  EXPECT_EQ(XattrsOf("/table/part").at(0).value, "v" + VersionAt("/table/part"));
+}
+
+TEST_F(AtomicChanges, HaveVersionsThatFollowContentAndPermissions) {
+  AddNodes(3);
+  WriteFile("/a", {100});
+  WriteFile("/b", {100});
+  EXPECT_NE(VersionAt("/a"), VersionAt("/b"));
+  const std::string before = VersionAt("/table");
+  ASSERT_EQ(Change({}, {mark_}, "/table/moved"), OkStatus());
+  EXPECT_EQ(VersionAt("/table"), before);
+  ASSERT_EQ(RenamePath("/table/moved", "/table/log/new"), OkStatus());
+  ASSERT_EQ(Change({}, {Grant(ChangeScope::kItself)}), OkStatus());
+  EXPECT_NE(VersionAt("/table"), before);
+}
+
+TEST_F(AtomicChanges, ListVersionsAsFarAsThePathLeadsWithoutALink) {
+  using ::testing::ElementsAre;
+  ASSERT_EQ(Call<kCreateSymlink>([&](auto request) {
+              FillCaller(request.initCaller(), client);
+              request.setPath("/table/link");
+              request.setTarget("log");
+            }),
+            OkStatus());
+  EXPECT_THAT(Listed("/table/link/new", 9), ElementsAre("/table/link"));
+  EXPECT_THAT(Listed("/table/part/below", 9), ElementsAre("/table/part"));
+  EXPECT_THAT(Listed("/table/missing/below", 9), ElementsAre("/table"));
+  EXPECT_THAT(Listed("/table", 9, "l"), ElementsAre("/table", "link", "log"));
+  EXPECT_THAT(Listed("/table", 2, "", "log"), ElementsAre("/table", "log", "part", "..."));
+  EXPECT_THAT(Listed("/table", 9, "l", "m"), ElementsAre("/table"));
 }
 
 TEST_F(AtomicChanges, NeedTheRightsOfTheirParts) {
