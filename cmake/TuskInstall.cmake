@@ -139,7 +139,7 @@ if(TUSK_HAS_SQL)
     endif()" COMPONENT tusk)
   endif()
   # Jobs and streams on tables.
-  set(tusk_sql_libraries tusk_bundle_sql tusk_bundle_tables tusk_common_xlsx tusk_sqlgateway_analyzer tusk_sqlgateway_api tusk_sqlgateway_batch_plan tusk_sqlgateway_catalog tusk_sqlgateway_dialect
+  set(tusk_sql_libraries tusk_bundle_sql tusk_bundle_tables tusk_common_xlsx tusk_common_xml tusk_sqlgateway_analyzer tusk_sqlgateway_api tusk_sqlgateway_batch_plan tusk_sqlgateway_catalog tusk_sqlgateway_dialect
     tusk_sqlgateway_engine tusk_sqlgateway_file_names tusk_sqlgateway_files tusk_sqlgateway_functions tusk_sqlgateway_jobs tusk_sqlgateway_protocol tusk_sqlgateway_rowlog tusk_sqlgateway_strings tusk_sqlgateway_tables tusk_sqlgateway_times tusk_sqlgateway_types tusk_sqlgateway_view_plan tusk_sqlgateway_warehouse
     tusk_sqlgateway_hive tusk_sqlgateway_hive_functions tusk_sqlgateway_learning tusk_sqlgateway_view_discovery tusk_sqlgateway_worker)
   foreach(library ${tusk_sql_libraries})

@@ -10,7 +10,7 @@
 #include "common/base/try.h"
 #include "common/http/url.h"
 #include "common/text/ascii.h"
-#include "common/xlsx/xml_part.h"
+#include "common/xml/parser.h"
 
 namespace tusk::s3 {
 namespace {
@@ -20,28 +20,8 @@ constexpr size_t kMaxShownErrorBytes = 300;
 // Calls `visit` at the end of each element.
 Status VisitElements(std::string_view xml, const std::function<Status(const std::string& path, std::string_view text)>& visit) {
   // A server sends blanks to keep a slow request alive.
-  xml = text::Trim(xml);
-  std::string path;
-  const auto read = [&xml]() -> Result<std::string> {
-    const std::string_view piece = xml.substr(0, 64 << 10);
-    xml.remove_prefix(piece.size());
-    return std::string(piece);
-  };
-  const auto begin = [&path](std::string_view name, xlsx::Attributes) {
-    path.append("/").append(name);
-    return OkStatus();
-  };
-  const auto end = [&](std::string_view, std::string_view text) {
-    Status visited = visit(path, text);
-    path.resize(path.rfind('/'));
-    return visited;
-  };
-  xlsx::XmlPart parser(read, {begin, end});
-  for (;;) {
-    const Result<bool> has_more = parser.ParseMore();
-    if (!has_more.ok()) return Corruption("the reply is not that of an S3 server: " + has_more.status().message());
-    if (!*has_more) return OkStatus();
-  }
+  const Status visited = xml::VisitElements(text::Trim(xml), "the reply", visit);
+  return visited.ok() ? visited : Corruption("the reply is not that of an S3 server: " + visited.message());
 }
 
 Result<uint64_t> ParseObjectSize(std::string_view digits) {

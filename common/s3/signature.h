@@ -4,17 +4,14 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
 
 #include "common/s3/account.h"
+#include "common/s3/signing.h"
 
 namespace tusk::s3 {
-
-// The names of headers are in lower case.
-using Pairs = std::map<std::string, std::string>;
 
 struct Request {
   std::string method;

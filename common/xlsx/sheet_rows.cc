@@ -21,7 +21,9 @@ std::string CellName(uint32_t row, uint32_t column) {
 }
 
 SheetRows::SheetRows(const Workbook& book, MemberReader read)
-    : book_(book), part_(std::move(read), {std::bind_front(&SheetRows::Begin, this), std::bind_front(&SheetRows::End, this)}) {}
+    : book_(book),
+      part_(std::move(read), {std::bind_front(&SheetRows::Begin, this), std::bind_front(&SheetRows::End, this)}, "the workbook") {
+}
 
 Result<std::vector<Row>> SheetRows::Next(size_t rows) {
   held_bytes_ = 0;
@@ -31,7 +33,7 @@ Result<std::vector<Row>> SheetRows::Next(size_t rows) {
   return std::exchange(rows_, {});
 }
 
-Status SheetRows::Begin(std::string_view name, Attributes attributes) {
+Status SheetRows::Begin(std::string_view name, xml::Attributes attributes) {
   is_in_data_ |= name == "sheetData";
   if (!is_in_data_) return OkStatus();
   if (name == "c") return BeginCell(attributes);
@@ -39,7 +41,7 @@ Status SheetRows::Begin(std::string_view name, Attributes attributes) {
   cell_.is_phonetic |= name == "rPh";
   if (name == "is") cell_.inline_text.emplace();
   if (name != "row") return OkStatus();
-  const uint32_t number = ParseIndex(attributes["r"]).value_or(row_.number + 1);
+  const uint32_t number = xml::ParseIndex(attributes["r"]).value_or(row_.number + 1);
   if (number <= row_.number || number > kMaxSheetRows || !row_.cells.empty())
     return Corruption("row " + std::to_string(number) + " of the sheet is out of place");
   row_.number = number;
@@ -47,7 +49,7 @@ Status SheetRows::Begin(std::string_view name, Attributes attributes) {
   return OkStatus();
 }
 
-Status SheetRows::BeginCell(Attributes attributes) {
+Status SheetRows::BeginCell(xml::Attributes attributes) {
   uint32_t column = 0;
   for (const char c : attributes["r"].substr(0, 4)) {
     const char letter = text::ToUpper(c);
@@ -57,7 +59,7 @@ Status SheetRows::BeginCell(Attributes attributes) {
   if (column <= column_ || column > kMaxSheetColumns)
     return Corruption("cell " + CellName(row_.number, column) + " is out of place");
   column_ = column;
-  cell_ = {.type = std::string(attributes["t"]), .style = ParseIndex(attributes["s"]).value_or(0)};
+  cell_ = {.type = std::string(attributes["t"]), .style = xml::ParseIndex(attributes["s"]).value_or(0)};
   return OkStatus();
 }
 
@@ -99,7 +101,7 @@ Result<Cell> SheetRows::FinishCell() {
   if (cell_.type == "b") return Cell{column_, value == "0" || value == "false" ? "false" : "true"};
   if (cell_.type == "s") {
     const std::vector<uint32_t>& bounds = book_.string_bounds;
-    const std::optional<uint32_t> index = ParseIndex(value);
+    const std::optional<uint32_t> index = xml::ParseIndex(value);
     if (!index || *index >= bounds.size() - 1) return damaged();
     return Cell{
         .column = column_, .text = book_.strings.substr(bounds[*index], bounds[*index + 1] - bounds[*index]), .is_text = true};

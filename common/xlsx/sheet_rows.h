@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "common/xlsx/workbook.h"
-#include "common/xlsx/xml_part.h"
+#include "common/xml/parser.h"
 
 namespace tusk::xlsx {
 
@@ -36,8 +36,8 @@ class SheetRows {
   Result<std::vector<Row>> Next(size_t rows);
 
  private:
-  Status Begin(std::string_view name, Attributes attributes);
-  Status BeginCell(Attributes attributes);
+  Status Begin(std::string_view name, xml::Attributes attributes);
+  Status BeginCell(xml::Attributes attributes);
   Status End(std::string_view name, std::string_view text);
   Result<Cell> FinishCell();
 
@@ -50,7 +50,7 @@ class SheetRows {
   };
 
   const Workbook& book_;
-  XmlPart part_;
+  xml::Parser part_;
   std::vector<Row> rows_;
   size_t held_bytes_ = 0;
   Row row_;

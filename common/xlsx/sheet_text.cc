@@ -29,7 +29,7 @@ Result<Sheet> NamedSheet(const std::vector<Sheet>& sheets, const std::string& na
   for (const Sheet& sheet : sheets) {
     if (text::EqualsIgnoreCase(sheet.name, name)) return sheet;
   }
-  if (const uint32_t number = ParseIndex(name).value_or(0); number > 0 && number <= sheets.size()) return sheets[number - 1];
+  if (const uint32_t number = xml::ParseIndex(name).value_or(0); number > 0 && number <= sheets.size()) return sheets[number - 1];
   return InvalidArgument("the workbook has no sheet \"" + name + "\", but " + ListOfSheets(sheets));
 }
 

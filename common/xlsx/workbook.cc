@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "common/base/try.h"
-#include "common/xlsx/xml_part.h"
+#include "common/xml/parser.h"
 
 namespace tusk::xlsx {
 namespace {
@@ -18,9 +18,9 @@ struct Relationship {
 };
 using Relationships = std::map<std::string, Relationship, std::less<>>;
 
-Status ParsePart(const ZipArchive& archive, const std::string& name, XmlHandlers handlers, uint64_t max_bytes = kMaxListBytes) {
+Status ParsePart(const ZipArchive& archive, const std::string& name, xml::Handlers handlers, uint64_t max_bytes = kMaxListBytes) {
   TUSK_ASSIGN(MemberReader read, archive.Read(name, max_bytes));
-  XmlPart part(std::move(read), std::move(handlers));
+  xml::Parser part(std::move(read), std::move(handlers), "the workbook");
   for (bool has_more = true; has_more;) {
     TUSK_ASSIGN(has_more, part.ParseMore());
   }
@@ -31,7 +31,7 @@ Status ParsePart(const ZipArchive& archive, const std::string& name, XmlHandlers
 Result<Relationships> RelationshipsOf(const ZipArchive& archive, const std::string& part) {
   const std::string folder = part.substr(0, part.rfind('/') + 1), list = folder + "_rels/" + part.substr(folder.size()) + ".rels";
   Relationships by_id;
-  const auto begin = [&](std::string_view name, Attributes attributes) {
+  const auto begin = [&](std::string_view name, xml::Attributes attributes) {
     const std::string_view type = attributes["Type"];
     const std::string target = (std::filesystem::path("/" + folder) / attributes["Target"]).lexically_normal().string().substr(1);
     if (name == "Relationship") by_id[std::string(attributes["Id"])] = {std::string(type.substr(type.rfind('/') + 1)), target};
@@ -53,8 +53,8 @@ Status ReadStyles(const ZipArchive& archive, const std::string& part, Workbook* 
   std::vector<uint32_t> formats;
   // Named and conditional styles have the same elements.
   std::string list;
-  const auto begin = [&](std::string_view name, Attributes attributes) {
-    const uint32_t id = ParseIndex(attributes["numFmtId"]).value_or(0);
+  const auto begin = [&](std::string_view name, xml::Attributes attributes) {
+    const uint32_t id = xml::ParseIndex(attributes["numFmtId"]).value_or(0);
     if (name == "numFmts" || name == "cellXfs") list = name;
     if (name == "numFmt" && list == "numFmts") custom[id] = KindOfFormat(attributes["formatCode"]);
     if (name == "xf" && list == "cellXfs") formats.push_back(id);
@@ -71,7 +71,7 @@ Status ReadStyles(const ZipArchive& archive, const std::string& part, Workbook* 
 
 Status ReadStrings(const ZipArchive& archive, const std::string& part, Workbook* book) {
   bool is_phonetic = false;
-  const auto begin = [&](std::string_view name, Attributes) {
+  const auto begin = [&](std::string_view name, xml::Attributes) {
     is_phonetic |= name == "rPh";
     return OkStatus();
   };
@@ -95,7 +95,7 @@ Result<Workbook> ReadWorkbook(const ZipArchive& archive) {
   if (!part.ends_with(".xml") || part.size() > kMaxPartNameBytes) return no_workbook;
   TUSK_ASSIGN(const Relationships related, RelationshipsOf(archive, part));
   Workbook book;
-  const auto begin = [&](std::string_view name, Attributes attributes) {
+  const auto begin = [&](std::string_view name, xml::Attributes attributes) {
     if (name == "workbookPr") book.counts_from_1904 |= attributes["date1904"] == "1" || attributes["date1904"] == "true";
     const auto sheet = name == "sheet" ? related.find(attributes["id"]) : related.end();
     if (sheet == related.end() || sheet->second.type != "worksheet") return OkStatus();

@@ -1,11 +1,11 @@
-#include "common/xlsx/xml_part.h"
+#include "common/xml/parser.h"
 
 #include <charconv>
 #include <utility>
 
 #include "common/base/try.h"
 
-namespace tusk::xlsx {
+namespace tusk::xml {
 namespace {
 
 constexpr size_t kMaxXmlDepth = 64, kMaxBytesBetweenTags = 2 << 20;
@@ -27,32 +27,33 @@ std::optional<uint32_t> ParseIndex(std::string_view digits) {
   return error == std::errc() && end == digits.data() + digits.size() ? std::optional(number) : std::nullopt;
 }
 
-XmlPart::XmlPart(MemberReader read, XmlHandlers handlers)
-    : read_(std::move(read)), handlers_(std::move(handlers)), parser_(XML_ParserCreate(nullptr)) {
+Parser::Parser(std::function<Result<std::string>()> read, Handlers handlers, std::string subject)
+    : read_(std::move(read)), handlers_(std::move(handlers)), subject_(std::move(subject)), parser_(XML_ParserCreate(nullptr)) {
   XML_SetUserData(parser_, this);
   XML_SetStartElementHandler(
-      parser_, [](void* self, const char* name, const char** pairs) { static_cast<XmlPart*>(self)->OnTag(name, pairs); });
-  XML_SetEndElementHandler(parser_, [](void* self, const char* name) { static_cast<XmlPart*>(self)->OnTag(name, nullptr); });
+      parser_, [](void* self, const char* name, const char** pairs) { static_cast<Parser*>(self)->OnTag(name, pairs); });
+  XML_SetEndElementHandler(parser_, [](void* self, const char* name) { static_cast<Parser*>(self)->OnTag(name, nullptr); });
   XML_SetCharacterDataHandler(parser_, [](void* self, const char* text, int size) {
-    static_cast<XmlPart*>(self)->text_.append(text, static_cast<size_t>(size));
+    static_cast<Parser*>(self)->text_.append(text, static_cast<size_t>(size));
   });
   XML_SetStartDoctypeDeclHandler(parser_, [](void* self, const char*, const char*, const char*, int) {
-    static_cast<XmlPart*>(self)->Fail(Corruption("the workbook's XML has a DOCTYPE, which its format forbids"));
+    auto* const parser = static_cast<Parser*>(self);
+    parser->Fail(Corruption(parser->subject_ + "'s XML has a DOCTYPE, which its format forbids"));
   });
 }
 
-XmlPart::~XmlPart() { XML_ParserFree(parser_); }
+Parser::~Parser() { XML_ParserFree(parser_); }
 
-void XmlPart::Fail(Status status) {
+void Parser::Fail(Status status) {
   failure_ = std::move(status);
   XML_StopParser(parser_, XML_FALSE);
 }
 
 // An end tag has no list of attributes.
-void XmlPart::OnTag(std::string_view name, const char** attributes) {
+void Parser::OnTag(std::string_view name, const char** attributes) {
   if (!failure_.ok()) return;
   depth_ = attributes != nullptr ? depth_ + 1 : depth_ - 1;
-  if (depth_ > kMaxXmlDepth) return Fail(Corruption("the workbook's XML is nested too deeply"));
+  if (depth_ > kMaxXmlDepth) return Fail(Corruption(subject_ + "'s XML is nested too deeply"));
   Status handled = attributes != nullptr ? handlers_.begin(WithoutPrefix(name), Attributes(attributes))
                    : handlers_.end       ? handlers_.end(WithoutPrefix(name), text_)
                                          : OkStatus();
@@ -61,16 +62,40 @@ void XmlPart::OnTag(std::string_view name, const char** attributes) {
   bytes_since_tag_ = 0;
 }
 
-Result<bool> XmlPart::ParseMore() {
+Result<bool> Parser::ParseMore() {
   TUSK_TRY(failure_);
   if (has_ended_) return false;
   TUSK_ASSIGN(const std::string piece, read_());
   has_ended_ = piece.empty();
   bytes_since_tag_ += piece.size();
-  if (bytes_since_tag_ > kMaxBytesBetweenTags) return Corruption("the workbook has a text or a tag of more than 2 MiB");
+  if (bytes_since_tag_ > kMaxBytesBetweenTags) return Corruption(subject_ + " has a text or a tag of more than 2 MiB");
   if (XML_Parse(parser_, piece.data(), static_cast<int>(piece.size()), has_ended_ ? 1 : 0) == XML_STATUS_OK) return true;
   TUSK_TRY(failure_);
-  return Corruption(std::string("the workbook's XML is damaged: ") + XML_ErrorString(XML_GetErrorCode(parser_)));
+  return Corruption(subject_ + "'s XML is damaged: " + XML_ErrorString(XML_GetErrorCode(parser_)));
 }
 
-}  // namespace tusk::xlsx
+Status VisitElements(std::string_view xml, std::string subject,
+                     const std::function<Status(const std::string& path, std::string_view text)>& visit) {
+  std::string path;
+  const auto read = [&xml]() -> Result<std::string> {
+    const std::string_view piece = xml.substr(0, 64 << 10);
+    xml.remove_prefix(piece.size());
+    return std::string(piece);
+  };
+  const auto begin = [&path](std::string_view name, Attributes) {
+    path.append("/").append(name);
+    return OkStatus();
+  };
+  const auto end = [&](std::string_view, std::string_view text) {
+    Status visited = visit(path, text);
+    path.resize(path.rfind('/'));
+    return visited;
+  };
+  Parser parser(read, {begin, end}, std::move(subject));
+  for (;;) {
+    TUSK_ASSIGN(const bool has_more, parser.ParseMore());
+    if (!has_more) return OkStatus();
+  }
+}
+
+}  // namespace tusk::xml

@@ -1,4 +1,4 @@
-// Parses an XML part of a workbook in pieces, with bounded memory. Names lose their prefixes.
+// Parses XML in pieces, with bounded memory. Names lose their prefixes.
 //
 // Errors: kCorruption, and those of the reader and the handlers. Thread: one.
 #pragma once
@@ -10,9 +10,9 @@
 #include <string>
 #include <string_view>
 
-#include "common/xlsx/zip_archive.h"
+#include "common/base/result.h"
 
-namespace tusk::xlsx {
+namespace tusk::xml {
 
 class Attributes {
  public:
@@ -26,17 +26,18 @@ class Attributes {
 
 std::optional<uint32_t> ParseIndex(std::string_view digits);
 
-struct XmlHandlers {
+struct Handlers {
   std::function<Status(std::string_view name, Attributes attributes)> begin{};
   // This may be empty. `text` is what follows the previous tag.
   std::function<Status(std::string_view name, std::string_view text)> end{};
 };
 
-class XmlPart {
+class Parser {
  public:
-  XmlPart(MemberReader read, XmlHandlers handlers);
-  XmlPart(const XmlPart&) = delete;
-  ~XmlPart();
+  // `read` returns the next piece, or nothing at the end. Errors call the text `subject`, such as "the workbook".
+  Parser(std::function<Result<std::string>()> read, Handlers handlers, std::string subject);
+  Parser(const Parser&) = delete;
+  ~Parser();
 
   // Returns false at the end.
   Result<bool> ParseMore();
@@ -45,8 +46,9 @@ class XmlPart {
   void OnTag(std::string_view name, const char** attributes);
   void Fail(Status status);
 
-  const MemberReader read_;
-  const XmlHandlers handlers_;
+  const std::function<Result<std::string>()> read_;
+  const Handlers handlers_;
+  const std::string subject_;
   XML_Parser parser_;
   std::string text_;
   size_t depth_ = 0, bytes_since_tag_ = 0;
@@ -54,4 +56,8 @@ class XmlPart {
   Status failure_;
 };
 
-}  // namespace tusk::xlsx
+// Calls `visit` at the end of each element, with a path such as "/Error/Code".
+Status VisitElements(std::string_view xml, std::string subject,
+                     const std::function<Status(const std::string& path, std::string_view text)>& visit);
+
+}  // namespace tusk::xml
