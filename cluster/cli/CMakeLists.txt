@@ -9,7 +9,7 @@ tusk_library(cluster_cli
        tusk::cluster_backup tusk::cluster_haadmin tusk::cluster_net_commands
        tusk::dfs_command tusk::dfs_shell tusk::mapreduce_command tusk::mapreduce_commands tusk::mapreduce_distcp_options tusk::mapreduce_stream_commands
        tusk::coordination_command tusk::sqlgateway_gateway
-       tusk::ingest_flags tusk::tablets_shell_flags tusk::sqlgateway_shell_text tusk::common_cli tusk::common_config tusk::common_observe tusk::common_security tusk::common_web_login tusk::common_process)
+       tusk::ingest_flags tusk::tablets_shell_flags tusk::sqlgateway_shell_text tusk::common_cli tusk::common_config tusk::common_observe tusk::common_s3_keys tusk::common_security tusk::common_web_login tusk::common_process)
 tusk_binary(tusk SOURCES main.cc DEPS tusk::cluster_cli)
 if(TUSK_HAS_INGEST)
   tusk_binary(tusk_ingest SHARED SOURCES ingest_main.cc DEPS tusk::cluster_cli tusk::ingest_command)
@@ -25,4 +25,5 @@ add_dependencies(tusk_flow tusk_step)
 if(TARGET tusk_console_command)
   tusk_binary(tusk_console SOURCES console_backups.cc console_main.cc DEPS tusk::cluster_cli tusk::cluster_full_backup tusk::console_command)
 endif()
+tusk_binary(tusk_s3gateway SOURCES s3gateway_main.cc DEPS tusk::cluster_cli tusk::dfs_s3)
 tusk_binary(tusk_backups SOURCES backups_main.cc DEPS tusk::cluster_cli tusk::cluster_full_backup)

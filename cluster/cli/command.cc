@@ -10,6 +10,7 @@
 #include "common/security/settings.h"
 #include "coordination/protocol/settings.h"
 #include "dfs/protocol/hdfs_settings.h"
+#include "dfs/protocol/s3_gateway_settings.h"
 #include "dfs/protocol/settings.h"
 #include "dfs/protocol/undo_settings.h"
 #include "ingest/protocol/settings.h"
@@ -36,7 +37,8 @@ config::Config::Schema AllSettings() {
           tablets::kTabletSettings, flow::kSchedulerSettings,    console::kConsoleSettings,
           s3::kS3Settings,          dfs::kUndoSettings,          sql::kAutovacuumSettings,
           sql::kViewSettings,       sql::kMetastoreSettings,     login::kLoginSettings,
-          mr::kJavaSettings,        tablets::kHbaseSettings,     backup::kBackupSettings};
+          mr::kJavaSettings,        tablets::kHbaseSettings,     backup::kBackupSettings,
+          dfs::kS3GatewaySettings};
 }
 
 std::optional<int> ParseDaemon(const Command& command, const Arguments& arguments) {

@@ -22,6 +22,7 @@
 #include "common/net/wire_security.h"
 #include "common/security/issued_tokens.h"
 #include "common/security/make_files.h"
+#include "common/security/s3_keys.h"
 #include "common/security/settings.h"
 #include "common/security/token_follower.h"
 #include "common/security/use_security.h"
@@ -37,7 +38,7 @@ constexpr std::string_view kSecurityProgram = "tusk security";
 struct SecurityFlags {
   std::string directory, user, file, hadoop, token_id, renewed = "daemon";
   std::vector<std::string> hosts;
-  bool daemon = false, json = false, exact = false;
+  bool daemon = false, json = false, exact = false, s3 = false;
   int token_days = 30, certificate_days = 825;
 };
 
@@ -67,17 +68,41 @@ int GiveToken(const SecurityFlags& flags, const config::Config& config) {
   return written.ok() ? cli::kExitOk : cli::Fail(kSecurityProgram, written);
 }
 
-Status GiveHadoopFiles(const SecurityFlags& flags, bool has_days, const config::Config& config) {
-  const std::string own = config.Get(security::kTokenFile), directory = std::filesystem::absolute(flags.hadoop);
-  std::error_code error;
-  if (!std::filesystem::exists(directory + "/" + kHadoopTokenFile, error) && !std::filesystem::is_empty(directory, error) &&
-      !error)
-    return AlreadyExists(directory + " has other files, which would be overwritten; name a new directory");
+Result<net::Token> OwnOrNewToken(const SecurityFlags& flags, bool has_days, const config::Config& config) {
+  const std::string own = config.Get(security::kTokenFile);
   TUSK_ASSIGN(const std::string text, own.empty() ? security::MakeToken(FolderOf(flags, config), flags.user, flags.token_days)
                                                   : security::ReadSecretFile(security::kTokenFile, own));
   TUSK_ASSIGN(const net::Token token, net::ParseToken(text));
   if (token.identity.user != flags.user || (has_days && !own.empty()))
-    return InvalidArgument("the files follow from your token, so they are for " + token.identity.user + ", and end with it");
+    return InvalidArgument("these credentials follow from your token, so they are for " + token.identity.user +
+                           ", and end with it");
+  return token;
+}
+
+Status GiveS3Keys(const SecurityFlags& flags, bool has_days, const config::Config& config) {
+  if (config.Get(security::kTokenFile).empty() && FolderOf(flags, config).empty())
+    return FailedPrecondition("this cluster is not secured, so its access key is a user's name, and any secret key will do");
+  TUSK_ASSIGN(const net::Token token, OwnOrNewToken(flags, has_days, config));
+  const std::string keys = "[default]\n# These keys end with the token " + net::ToText(token.identity) +
+                           "\naws_access_key_id = " + security::S3AccessKeyOf(token.identity) +
+                           "\naws_secret_access_key = " + security::S3SecretKeyOf(token) + "\n";
+  if (flags.file.empty()) {
+    std::printf("%s", keys.c_str());
+    return OkStatus();
+  }
+  std::error_code error;
+  if (std::filesystem::exists(flags.file, error))
+    return AlreadyExists(flags.file + " exists, and may have other keys; remove it or name a new file");
+  return security::WriteSecretFile(flags.file, keys);
+}
+
+Status GiveHadoopFiles(const SecurityFlags& flags, bool has_days, const config::Config& config) {
+  const std::string directory = std::filesystem::absolute(flags.hadoop);
+  std::error_code error;
+  if (!std::filesystem::exists(directory + "/" + kHadoopTokenFile, error) && !std::filesystem::is_empty(directory, error) &&
+      !error)
+    return AlreadyExists(directory + " has other files, which would be overwritten; name a new directory");
+  TUSK_ASSIGN(const net::Token token, OwnOrNewToken(flags, has_days, config));
   std::filesystem::create_directories(directory, error);
   if (error) return FromErrno(error.value(), "cannot make the directory " + directory);
   return WriteHadoopClientFiles(config, {directory, token});
@@ -228,6 +253,8 @@ int RunSecurity(const std::vector<std::string>& arguments, const config::Config&
   token->add_option("--file", flags.file, "Write it there, for its owner alone, instead of printing it");
   token->add_option("--hadoop", flags.hadoop, "Write a token file and settings for Hadoop's clients to this directory instead")
       ->excludes("--file");
+  token->add_flag("--s3", flags.s3, "Give keys for the S3 gateway instead, in the format of ~/.aws/credentials")
+      ->excludes("--hadoop");
   token->footer(
       "Example: tusk security token ann --days 30 --file ann.token\nAnn sets security.token_file, or "
       "TUSK_SECURITY_TOKEN_FILE, to where she keeps it; browsers and curl take it as her password.");
@@ -272,6 +299,7 @@ int RunSecurity(const std::vector<std::string>& arguments, const config::Config&
   const auto finish = [](const Status& status) { return status.ok() ? cli::kExitOk : cli::Fail(kSecurityProgram, status); };
   if (show->parsed()) return ShowSelf(config);
   if (revoke->parsed()) return finish(flags.user.empty() ? RevokeNamedToken(flags, config) : RevokeNamedUser(flags, config));
+  if (flags.s3) return finish(GiveS3Keys(flags, token->count("--days") > 0, config));
   if (!flags.hadoop.empty()) return finish(GiveHadoopFiles(flags, token->count("--days") > 0, config));
   if (FolderOf(flags, config).empty()) {
     std::fprintf(stderr, "%s: which cluster? give --dir DIR, or set security.secret_file\n",

@@ -167,6 +167,10 @@ std::vector<Command> Commands(const Arguments& all_words, const LinkedParts& par
     return parts.run_console != nullptr ? parts.run_console(config)
                                         : cli::Fail("tusk console", HandOver("tusk_console", all_words));
   };
+  const auto s3_gateway = [all_words, parts](const Arguments&, const config::Config& config) {
+    return parts.run_s3_gateway != nullptr ? parts.run_s3_gateway(config)
+                                           : cli::Fail("tusk s3gateway", HandOver("tusk_s3gateway", all_words));
+  };
   const auto backups = [all_words, parts](const Arguments& arguments, const config::Config& config) {
     backup::BackupsFlags flags;
     if (const auto code = backup::ParseBackupsFlags(arguments, &flags)) return *code;
@@ -273,6 +277,7 @@ std::vector<Command> Commands(const Arguments& all_words, const LinkedParts& par
        {"tabletserver", "Daemon: sorted tables for Bigtable's clients", tablet_server, true,
         " --set tablets.address=10.0.0.7:8086"},
        {"sqlgateway", "Daemon: SQL for PostgreSQL clients", daemon(sql::RunSqlGateway), true, " --set sql.address=0.0.0.0:5432"},
+       {"s3gateway", "Daemon: the DFS for S3's clients", s3_gateway, true, " --set s3gateway.address=0.0.0.0:9878"},
        {"console", "Daemon: one web site for the whole cluster, with an SQL editor", console, true,
         " --set console.address=0.0.0.0:8888"}});
   return commands;

@@ -11,7 +11,7 @@
 
 namespace tusk::cluster {
 
-// What only the programs tusk_ingest, tusk_tablets, tusk_flow, tusk_console and tusk_backups have.
+// What only the programs tusk_ingest, tusk_tablets, tusk_flow, tusk_console, tusk_s3gateway and tusk_backups have.
 struct LinkedParts {
   int (*run_ingest)(const sql::IngestFlags& flags, const config::Config& config) = nullptr;
   Result<sql::IngestClient> (*connect)(const sql::IngestOptions& options) = nullptr;
@@ -22,6 +22,7 @@ struct LinkedParts {
   int (*run_oozie)(const std::vector<std::string>& arguments, const config::Config& config) = nullptr;
   int (*run_owned)(const std::vector<std::string>& arguments, const config::Config& config) = nullptr;
   int (*run_console)(const config::Config& config) = nullptr;
+  int (*run_s3_gateway)(const config::Config& config) = nullptr;
   int (*run_backups)(const backup::BackupsFlags& flags, const config::Config& config) = nullptr;
 };
 

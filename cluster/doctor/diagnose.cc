@@ -23,6 +23,7 @@ std::string WhatStopsWithout(const std::string& role) {
   if (role == "scheduler") return "no workflow goes on";
   if (role == "console") return "only the daemons' own pages can be opened";
   if (role == "ingest") return "no rows are taken from producers";
+  if (role == "s3gateway") return "no S3 client is answered";
   if (role == "tabletserver") return "no sorted table can be read or written";
   return "no SQL client is answered";
 }

@@ -176,22 +176,22 @@ Status ProbeSql(const Visit& visit) {
   return OkStatus();
 }
 
-// No row is written: that would take a table, and gRPC in this program.
-Status ProbeGrpcServer(const Visit& visit) {
+// Nothing is written: that would take a table or a bucket, and a client of its protocol in this program.
+Status ProbeClientPort(const Visit& visit) {
   const net::Endpoint calls{visit.master.host, std::ranges::find(visit.master.ports, "clients", &MemberPort::use)->number};
   TUSK_TRY(visit.Time("ping_ms", [&] { return visit.Page("/readyz").status(); }));
   return visit.Time("connect_ms", [&] { return net::Socket::Connect(calls, visit.timeout, {.foreign = true}).status(); });
 }
 
 Status ProbeIngest(const Visit& visit) {
-  TUSK_TRY(ProbeGrpcServer(visit));
+  TUSK_TRY(ProbeClientPort(visit));
   TUSK_ASSIGN(const boost::json::object status, visit.StatusPage());
   for (const char* figure : {"connections", "rows", "backlog_bytes"}) visit.Note(figure, text::WholeOf(status, figure));
   return OkStatus();
 }
 
 Status ProbeTablets(const Visit& visit) {
-  TUSK_TRY(ProbeGrpcServer(visit));
+  TUSK_TRY(ProbeClientPort(visit));
   TUSK_ASSIGN(const boost::json::object status, visit.StatusPage());
   visit.Note("servers", text::WholeOf(status, "servers"));
   if (text::WholeOf(status, "unassigned_tablets") == 0 && text::ListOf(status, "failing_tablets").empty()) return OkStatus();
@@ -215,8 +215,9 @@ Probe ProbeService(const Member& master, const config::Config& config, std::chro
     Status (*probe)(const Visit&);
   };
   static constexpr Service kServices[] = {
-      {"namenode", "dfs", ProbeFiles}, {"jobtracker", "jobs", ProbeJobs}, {"coordinator", "coordination", ProbeCoordination},
-      {"sqlgateway", "sql", ProbeSql}, {"ingest", "ingest", ProbeIngest}, {"tabletserver", "tablets", ProbeTablets}};
+      {"namenode", "dfs", ProbeFiles},     {"jobtracker", "jobs", ProbeJobs}, {"coordinator", "coordination", ProbeCoordination},
+      {"sqlgateway", "sql", ProbeSql},     {"ingest", "ingest", ProbeIngest}, {"tabletserver", "tablets", ProbeTablets},
+      {"s3gateway", "s3", ProbeClientPort}};
   const auto service = std::ranges::find(kServices, master.role, &Service::role);
   if (service == std::end(kServices)) return {master.name, InvalidArgument(master.name + " is no master of a service")};
   Probe probe{service->name};

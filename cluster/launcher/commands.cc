@@ -54,6 +54,7 @@ struct Flags {
   bool ingest = false;
   bool tablets = false;
   bool flows = false;
+  bool s3 = false;
   bool no_console = false, for_restore = false;
   bool json = false;
   bool follow = false;
@@ -73,6 +74,7 @@ Result<ClusterOptions> ToOptions(const Flags& flags) {
   options.subnet = flags.subnet;
   options.ingest = flags.ingest;
   options.tablets = flags.tablets;
+  options.s3 = flags.s3;
   options.schedulers = flags.flows ? options.masters : 0;
   options.cpus = static_cast<int>(std::thread::hardware_concurrency());
   for (const std::string& setting : flags.settings) {
@@ -184,7 +186,7 @@ int Start(const Flags& flags) {
   if (!layout.ok()) return cli::Fail(kProgram, layout.status());
   for (const auto& [is_wanted, name, file] :
        {std::tuple(flags.ingest, "ingest", "tusk_ingest"), std::tuple(flags.tablets, "tablets", "tusk_tablets"),
-        std::tuple(flags.flows, "flows", "tusk_flow")}) {
+        std::tuple(flags.flows, "flows", "tusk_flow"), std::tuple(flags.s3, "s3", "tusk_s3gateway")}) {
     if (!is_wanted) continue;
     const auto program = process::FindTuskProgram(file);
     if (!program.ok())
@@ -379,6 +381,7 @@ int RunCluster(const std::vector<std::string>& arguments, const std::string& con
   start->add_flag("--ingest", flags.ingest, "Also `tusk ingest`, which takes rows for tables at SUBNET.254:9060");
   start->add_flag("--tablets", flags.tablets, "Also a tablet server on each node, for Bigtable's clients at SUBNET.1:8086");
   start->add_flag("--flows", flags.flows, "Also a scheduler of workflows beside each JobTracker, for `tusk flow` and `oozie`");
+  start->add_flag("--s3", flags.s3, "Also the S3 gateway, at SUBNET.254:9878");
   start->add_flag("--no-console", flags.no_console, "Without the console, which is otherwise at SUBNET.254:8888");
   start->add_flag("--secure", flags.secure, "TLS between all processes, with files made in DIR/security");
   start->add_flag("--for-restore", flags.for_restore, "Only the DFS and the trackers, for `tusk backups restore`");

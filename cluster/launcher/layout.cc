@@ -5,6 +5,7 @@
 
 #include "common/base/json_writer.h"
 #include "common/net/endpoint.h"
+#include "dfs/protocol/s3_gateway_settings.h"
 
 namespace tusk::cluster {
 namespace {
@@ -121,6 +122,11 @@ class LayoutBuilder {
     ProcessSpec& process = Add("ingest", "ingest", address, kIngestHttp);
     process.listens.push_back({address, kIngestPort});
     process.stops_first = true;
+  }
+
+  void S3Gateway() {
+    const std::string address = options_.subnet + ".254";
+    Add("s3gateway", "s3gateway", address, dfs::kS3GatewayHttpPort).listens.push_back({address, dfs::kS3GatewayPort});
   }
 
   // It is added last. Its address is not in the configuration file, because a released `tusk` refuses a section that it does not
@@ -243,6 +249,10 @@ class LayoutBuilder {
       values["ingest.address"] = Quote(masters + "254:" + std::to_string(kIngestPort));
       values["ingest.http_address"] = Quote(masters + "254:" + std::to_string(kIngestHttp));
     }
+    if (options_.s3) {
+      values["s3gateway.address"] = Quote(masters + "254:" + std::to_string(dfs::kS3GatewayPort));
+      values["s3gateway.http_address"] = Quote(masters + "254:" + std::to_string(dfs::kS3GatewayHttpPort));
+    }
     if (options_.schedulers > 0) {
       std::string addresses;
       for (int number = 1; number <= options_.schedulers; ++number) {
@@ -327,6 +337,7 @@ Result<Layout> PlanCluster(const ClusterOptions& options) {
   builder.Coordinator();
   if (options.sql) builder.SqlGateway();
   if (options.ingest) builder.Ingest();
+  if (options.s3) builder.S3Gateway();
   for (int number = 1; options.tablets && number <= options.nodes; ++number) builder.TabletServer(number);
   for (int number = 1; number <= options.schedulers; ++number) builder.Scheduler(number);
   if (options.console_port != 0) builder.Console();

@@ -8,7 +8,7 @@
 //   DIR/monitoring/           what Prometheus and Alertmanager read, if they run beside it (monitoring.h)
 //
 // Each node has a loopback address of its own (SUBNET.N), so ports are the standard ones everywhere: node1 ... nodeN at .1 ...
-// .N, the NameNode at .251, the JobTracker at .252, the coordinator at .253, SQL gateway, ingest server and console at .254.
+// .N, the NameNode at .251, the JobTracker at .252, the coordinator at .253, the gateways, ingest server and console at .254.
 // With several masters, the first of each kind keeps that address, namenodeK is at .23K and jobtrackerK at .24K.
 // Thread: pure functions.
 #pragma once
@@ -48,6 +48,8 @@ struct ClusterOptions {
   bool tablets = false;
   // The number of schedulers of workflows. They share the JobTrackers' hosts.
   int schedulers = 0;
+  // With an S3 gateway.
+  bool s3 = false;
   // The port of the console, or 0 for a cluster without one.
   uint16_t console_port = 0;
   // The user of a browser that has not chosen a name in the console.

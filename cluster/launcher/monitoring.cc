@@ -67,7 +67,7 @@ std::string WithAddresses(std::string_view file, const Monitoring& monitoring, c
   } else {
     Replace("console:8888", console->pages.ToString(), &text);
   }
-  for (const std::string_view master : {"coordinator", "sqlgateway", "ingest"}) {
+  for (const std::string_view master : {"coordinator", "sqlgateway", "ingest", "s3gateway"}) {
     const auto process =
         std::find_if(layout.processes.begin(), layout.processes.end(), [&](const auto& one) { return one.name == master; });
     for (const std::string before : {"//", "[\""}) {  // The host is part of a URL or of a list of targets.

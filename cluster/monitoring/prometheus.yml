@@ -1,4 +1,4 @@
-# Prometheus for a Tusk cluster. Write the hosts of your masters in place of namenode, jobtracker, coordinator, sqlgateway, ingest and console
+# Prometheus for a Tusk cluster. Write the hosts of your masters in place of namenode, jobtracker, coordinator, sqlgateway, ingest, s3gateway and console
 # (drop what you do not run): each master knows the daemons that belong to it, so there is no list of nodes and ports to keep.
 # With several NameNodes and JobTrackers, repeat their lines below for each of them.
 # `tusk cluster start --monitoring` uses this file with its own addresses.
@@ -25,6 +25,7 @@ scrape_configs:
       - {targets: ["sqlgateway:5480"], labels: {job: sqlgateway}}
       - {targets: ["ingest:9061"], labels: {job: ingest}}
       - {targets: ["console:8888"], labels: {job: console}}
+      - {targets: ["s3gateway:9879"], labels: {job: s3gateway}}
       # Repeat this line for each tablet server. They have no master that would remember a dead one.
       - {targets: ["tabletserver:16030"], labels: {job: tabletserver}}
       # Repeat this line for each scheduler of workflows.

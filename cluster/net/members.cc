@@ -8,6 +8,7 @@
 #include "common/rpc/leader_client.h"
 #include "common/text/json_fields.h"
 #include "coordination/protocol/settings.h"
+#include "dfs/protocol/s3_gateway_settings.h"
 #include "dfs/protocol/settings.h"
 #include "ingest/protocol/settings.h"
 #include "mapreduce/protocol/settings.h"
@@ -101,6 +102,8 @@ std::vector<Member> MastersOf(const config::Config& config) {
   ingest.optional = IsDefault(config, sql::kIngestAddress.name);
   // Most clusters have none: what answers at the default address is this one's only if its NameNode is there, too.
   if (!ingest.optional || ingest.host == masters.front().host) masters.push_back(std::move(ingest));
+  if (!IsDefault(config, dfs::kS3GatewayAddress.name))
+    masters.push_back(Master("s3gateway", "clients", config.Get(dfs::kS3GatewayAddress), config.Get(dfs::kS3GatewayHttpAddress)));
   if (!IsDefault(config, flow::kSchedulerAddress.name))
     AddMasters("scheduler", config.Get(flow::kSchedulerAddress), config.Get(flow::kSchedulerHttpAddress), &masters);
   if (IsDefault(config, console::kConsoleAddress.name)) return masters;

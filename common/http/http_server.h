@@ -35,6 +35,9 @@ struct Request {
   std::string body;
   std::string peer;
   std::string user = {};  // who has logged in; empty: nobody need (login.h)
+  // This is the path and the query as they were sent, which a signature covers.
+  std::string target = {};
+  bool is_encrypted = false;
 };
 
 struct Response {
@@ -76,6 +79,9 @@ class HttpServer {
     std::chrono::milliseconds idle_timeout{30'000};
     // Until the next request has come. Longer than the 60 s of load balancers, lest one sends into a connection that is being closed.
     std::chrono::milliseconds keep_alive{75'000};
+    // Requests carry signatures, which the handlers check. So the server asks for no login, sends nobody to HTTPS, and joins
+    // repeated headers without a space, as signatures do.
+    bool has_signed_requests = false;
   };
   using Handler = std::function<Response(const Request&)>;
   using StreamHandler = std::function<void(Exchange&)>;

@@ -78,8 +78,10 @@ std::string OneLine(std::string text) {
 }
 
 bool IsToken(const std::string& name) {
-  return !name.empty() &&
-         std::all_of(name.begin(), name.end(), [](unsigned char c) { return std::isalnum(c) || c == '-' || c == '_'; });
+  constexpr std::string_view kSigns = "!#$%&'*+-.^_`|~";  // RFC 9110, section 5.6.2
+  return !name.empty() && std::ranges::all_of(name, [&](unsigned char c) {
+    return std::isalnum(c) || kSigns.find(static_cast<char>(c)) != kSigns.npos;
+  });
 }
 
 bool HasNoBody(int status) { return status == 204 || status == 304; }
@@ -174,6 +176,7 @@ void Session::OnHeader(error_code error) {
   waiting_since_.reset();
   expects_ = beast::iequals(head_parser_->get()[bhttp::field::expect], "100-continue");
   if (!TakeHead()) return Refuse(Response::Error(400, "the address of the page is not valid"));
+  if (shared_.options.has_signed_requests) return OnAdmitted();
   if (BeginExternalLogin()) return;
   if (auto refused = Refusal()) return Refuse(std::move(*refused));
   OnAdmitted();
@@ -295,9 +298,11 @@ bool Session::TakeHead() {
     std::string name(field.name_string());
     name = text::ToLower(name);
     std::string& value = request_->headers[name];
-    value += (value.empty() ? "" : ", ") + std::string(field.value());
+    value += (value.empty() ? "" : shared_.options.has_signed_requests ? "," : ", ") + std::string(field.value());
   }
   request_->peer = peer_;
+  request_->target = std::string(message.target());
+  request_->is_encrypted = stream_.tls() != nullptr;
   return true;
 }
 

@@ -65,6 +65,7 @@ tusk_fuzz(coordination_peers SOURCES coordination_peers_fuzz.cc RUNS 10000 DEPS 
 tusk_fuzz(master_group SOURCES master_group_fuzz.cc RUNS 10000 DEPS tusk::coordination_master)
 tusk_fuzz(native_requests SOURCES native_requests_fuzz.cc RUNS 10000 DEPS tusk::common_rpc tusk::coordination_server)
 tusk_fuzz(compress SOURCES compress_fuzz.cc RUNS 10000 DEPS tusk::common_compress)
+tusk_fuzz(s3_request SOURCES s3_request_fuzz.cc RUNS 10000 DEPS tusk::dfs_s3)
 tusk_fuzz(xlsx SOURCES xlsx_fuzz.cc RUNS 3000 DEPS tusk::common_xlsx)
 tusk_fuzz(avro SOURCES avro_fuzz.cc RUNS 10000 DEPS tusk::common_avro)
 tusk_fuzz(sequence_file SOURCES sequence_file_fuzz.cc RUNS 10000 DEPS tusk::common_seqfile)

@@ -19,8 +19,9 @@ S3_PORT = 8333
 class SeaweedFs:
     """`read` and `write` go through the filer's own interface, so they share nothing with a client of S3."""
 
-    def __init__(self, host: str) -> None:
-        self.host = host
+    def __init__(self, host: str, is_public: bool = False) -> None:
+        self.host, self.is_public = host, is_public
+        self.program = conda_packages.install("seaweedfs", "4.18") / "bin/weed"
         self.directory = tempfile.TemporaryDirectory(prefix="tusk-s3-")
         self.root = Path(self.directory.name)
         credentials = self.root / "credentials"
@@ -30,11 +31,10 @@ class SeaweedFs:
 
     def __enter__(self) -> Self:
         identity = {"name": "tusk", "credentials": [{"accessKey": "tusk", "secretKey": SECRET_KEY}], "actions": ["Admin", "Read", "Write", "List"]}
-        (self.root / "s3.json").write_text(json.dumps({"identities": [identity]}))
-        program = conda_packages.install("seaweedfs", "4.18") / "bin/weed"
+        (self.root / "s3.json").write_text(json.dumps({"identities": [{"name": "anonymous", "actions": identity["actions"]} if self.is_public else identity]}))
         with (self.root / "log").open("w") as log:
             self.process = subprocess.Popen(
-                [program, "-logtostderr", "server", "-dir=.", f"-ip={self.host}", "-master.peers=none", "-master.telemetry=false", "-master.volumeSizeLimitMB=1024",
+                [self.program, "-logtostderr", "server", "-dir=.", f"-ip={self.host}", "-master.peers=none", "-master.telemetry=false", "-master.volumeSizeLimitMB=1024",
                  "-volume.max=100", "-volume.minFreeSpace=100MiB", "-filer.localSocket=filer.socket", "-s3", "-s3.config=s3.json", "-s3.port.iceberg=0",
                  "-s3.localSocket=s3.socket"], cwd=self.root, stdout=log, stderr=log)
         try:

@@ -33,6 +33,7 @@ PUBLIC_PATHS = (
     "coordination/log/",
     "coordination/master/",
     "coordination/raft/",
+    "dfs/s3/daemon.h",
     "mapreduce/hadoop_streaming/filter_process.h",
     "mapreduce/io/",
     "mapreduce/records/",

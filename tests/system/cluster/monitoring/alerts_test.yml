@@ -15,6 +15,8 @@ tests:
       - {series: 'up{job="sqlgateway", instance="busy:5480"}', values: '1x2 0 1x2 0 0 1x9'}
       - {series: 'up{job="ingest", instance="dead:9061"}', values: '1x2 0x10'}
       - {series: 'up{job="ingest", instance="busy:9061"}', values: '1x2 0 1x2 0 0 1x9'}
+      - {series: 'up{job="s3gateway", instance="dead:9879"}', values: '1x2 0x10'}
+      - {series: 'up{job="s3gateway", instance="busy:9879"}', values: '1x2 0 1x2 0 0 1x9'}
     alert_rule_test:
       - {eval_time: 20s, alertname: DataNodeDown}
       - eval_time: 25s
@@ -34,6 +36,18 @@ tests:
           - {labels: '{alertname="CoordinatorDown", instance="dead:50081"}', value: 1}
           - {labels: '{alertname="SqlGatewayDown", instance="dead:5480"}', value: 1}
           - {labels: '{alertname="IngestDown", instance="dead:9061"}', value: 1}
+          - {labels: '{alertname="S3GatewayDown", instance="dead:9879"}', value: 1}
+
+  - interval: 5s  # an S3 gateway may fail a few requests
+    input_series:
+      - {series: 'tusk_s3gateway_requests_total{instance="failing:9879"}', values: '0+100x60'}
+      - {series: 'tusk_s3gateway_server_errors_total{instance="failing:9879"}', values: '0+6x60'}
+      - {series: 'tusk_s3gateway_requests_total{instance="busy:9879"}', values: '0+100x60'}
+      - {series: 'tusk_s3gateway_server_errors_total{instance="busy:9879"}', values: '0+4x60'}
+    promql_expr_test:
+      - eval_time: 4m
+        expr: count by (alertname, instance) (ALERTS{alertname="S3RequestsFail", alertstate="firing"})
+        exp_samples: [{labels: '{alertname="S3RequestsFail", instance="failing:9879"}', value: 1}]
 
   - interval: 5s  # masters that answer, then do not, then are not even known
     input_series:

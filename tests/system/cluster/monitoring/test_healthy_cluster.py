@@ -121,7 +121,7 @@ def test_a_healthy_cluster_gives_no_alarm(world: World) -> None:
 
 def test_every_service_runs_and_its_port_answers(world: World) -> None:
     ports = {"namenode": 8020, "jobtracker": 8021, "coordinator": 2181, "sqlgateway": 5432, "ingest": 9060, "datanode": 9866, "tasktracker": 13562,
-             "tabletserver": 8086}
+             "tabletserver": 8086, "s3gateway": 9878}
     for process in world.processes.values():
         if process["role"] in ports:
             host = process["url"].removeprefix("http://").rpartition(":")[0]
@@ -231,6 +231,8 @@ def test_health_uses_every_service_and_leaves_nothing(world: World) -> None:
         assert health["sql"]["version"].startswith("15"), health
     if "ingest" in world.processes:
         wanted["ingest"] = ["ping_ms", "connect_ms"]
+    if "s3gateway" in world.processes:
+        wanted["s3"] = ["ping_ms", "connect_ms"]
     if world.has_tablets:
         wanted["tablets"] = ["ping_ms", "connect_ms", "servers"]
     assert set(health) == set(wanted), health

@@ -71,7 +71,7 @@ def test_a_dead_namenode_silences_its_datanodes(world: World) -> None:
 
 def test_services_that_are_dead_when_prometheus_starts_are_reported(world: World) -> None:
     alerts = {"namenode": "NameNodeDown", "jobtracker": "JobTrackerDown", "coordinator": "CoordinatorsUnknown", "sqlgateway": "SqlGatewayDown",
-              "ingest": "IngestDown", "node1/tabletserver": "NoTabletServer", "scheduler": "SchedulerDown"}
+              "ingest": "IngestDown", "node1/tabletserver": "NoTabletServer", "scheduler": "SchedulerDown", "s3gateway": "S3GatewayDown"}
     expected = {alert for service, alert in alerts.items() if service in world.processes}
     world.cluster.kill("all")
     shutil.rmtree(world.cluster.directory / "data/prometheus")

@@ -109,6 +109,8 @@ class World:
                     self.append("rounds", json.dumps({"n": round_}))
                 if self.has_tablets:
                     self.tusk("tablets", "incr", "rounds", "all", "f:count", "1")
+                if "s3gateway" in self.processes:
+                    run("curl", "--silent", "--noproxy", "*", f"http://{self.subnet}.254:9878/missing/key")
         except (CommandFailed, OSError, subprocess.TimeoutExpired) as error:
             self.problems.append(str(error))
 
@@ -160,7 +162,8 @@ class World:
 
 def built_services() -> list[str]:
     """The flags of `tusk cluster start` for the optional services whose programs exist."""
-    return [flag for flag, program in (("--ingest", "tusk_ingest"), ("--tablets", "tusk_tablets"), ("--flows", "tusk_flow")) if (BIN / program).exists()]
+    programs = {"--ingest": "tusk_ingest", "--tablets": "tusk_tablets", "--flows": "tusk_flow", "--s3": "tusk_s3gateway"}
+    return [flag for flag, program in programs.items() if (BIN / program).exists()]
 
 
 @contextmanager

@@ -8,9 +8,11 @@ import time
 from collections.abc import Iterator
 from typing import Any
 
+import botocore.exceptions
 from coordinator_group import CLIENT_PORT, addresses
 from local_cluster import ROOT, CommandFailed, LocalCluster, set_flags
 from postgres_server import PostgresServer
+from s3_gateway import s3_client
 from secured_jobs import add_user
 from waiting import wait_until
 
@@ -114,6 +116,31 @@ class Jobs(Files):
     def write(self, number: int) -> None:
         self.cluster.tusk("dfs", "-put", "-f", "-", "/number", stdin=f"{number}\n")
         self.tusk("distcp", "-overwrite", "/number", f"/user/jobs/data/{number % SLOTS}")
+
+
+class Objects(Files):
+    """Its keys follow from the user's present token."""
+
+    def s3(self, call: str, **arguments: Any) -> Any:
+        try:
+            return getattr(s3_client(self.cluster, self.name), call)(Bucket="objects", **arguments)
+        except (botocore.exceptions.BotoCoreError, botocore.exceptions.ClientError) as error:
+            raise CommandFailed(str(error)) from error
+
+    def create(self) -> None:
+        self.s3("create_bucket")
+
+    def write(self, number: int) -> None:
+        self.s3("put_object", Key=f"data/{number % SLOTS}", Body=str(number))
+
+    def keys(self) -> list[str]:
+        return [entry["Key"] for entry in self.s3("list_objects_v2").get("Contents", [])]
+
+    def total(self) -> int:
+        return sum(int(self.s3("get_object", Key=key)["Body"].read()) for key in self.keys())
+
+    def remove(self) -> None:
+        self.s3("delete_objects", Delete={"Objects": [{"Key": key} for key in self.keys()]})
 
 
 class Znodes(Service):
@@ -307,6 +334,6 @@ class Flows(Service):
 
 @contextlib.contextmanager
 def all_services(*flags: str, nodes: int, subnet: str) -> Iterator[tuple[LocalCluster, list[Service]]]:
-    flags += ("--secure", "--ingest", "--tablets", "--flows", *set_flags(SETTINGS | {"sql.allowed_databases": f"{subnet}.{SOURCE}"}))
+    flags += ("--secure", "--ingest", "--tablets", "--flows", "--s3", *set_flags(SETTINGS | {"sql.allowed_databases": f"{subnet}.{SOURCE}"}))
     with LocalCluster(*flags, nodes=nodes, masters=3, subnet=subnet) as cluster, contextlib.ExitStack() as stack:
-        yield cluster, [kind(cluster, stack) for kind in (Files, Jobs, Znodes, Cells, Statements, Collector, Totals, Streamer, Subscriber, Flows)]
+        yield cluster, [kind(cluster, stack) for kind in (Files, Jobs, Objects, Znodes, Cells, Statements, Collector, Totals, Streamer, Subscriber, Flows)]

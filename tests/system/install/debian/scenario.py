@@ -9,6 +9,7 @@ import re
 import subprocess
 import sys
 import time
+import urllib.request
 from pathlib import Path
 
 from service import Service
@@ -16,7 +17,7 @@ from shells import completed
 from waiting import wait_until
 
 DAEMONS = ("namenode", "datanode", "jobtracker", "tasktracker", "coordinator", "sqlgateway", "ingest", "tabletserver", "scheduler",
-           "console")
+           "console", "s3gateway")
 APPEND_ROWS = Path(__file__).resolve().parents[3] / "harness/append_rows.py"
 # What dpkg, apt and the system's users leave in any case.
 OF_THE_SYSTEM = ("var/lib/dpkg", "var/lib/apt", "var/cache", "var/log/dpkg.log", "var/log/apt", "var/log/alternatives.log", "etc/ld.so.cache", "run", "proc",
@@ -85,6 +86,9 @@ def use(debian: Debian) -> None:
     assert "c\t2" in debian.run("hadoop fs -cat 'examples/part-*'", user="ann")
     answer = debian.run("tusk sql --csv -c 'SELECT 6 * 7 AS answer'", user="ann")
     assert answer.split() == ["answer", "42"], answer
+    for path, body in ("bucket", None), ("bucket/key", b"object"):
+        urllib.request.build_opener(urllib.request.ProxyHandler({})).open(urllib.request.Request(f"http://127.0.0.1:9878/{path}", body, method="PUT")).close()
+    assert debian.run("tusk dfs -cat /buckets/bucket/key", user="tusk") == "object"
 
 
 def take_rows_and_logs(debian: Debian) -> None:

@@ -1,0 +1,253 @@
+#include "dfs/s3/store/bucket.h"
+
+#include <glog/logging.h>
+
+#include <utility>
+
+#include "common/base/random.h"
+#include "common/base/try.h"
+#include "dfs/client/atomic_file.h"
+#include "dfs/protocol/path.h"
+#include "dfs/s3/store/names.h"
+#include "dfs/s3/wire/errors.h"
+
+namespace tusk::dfs::s3gateway {
+namespace {
+
+constexpr int kMaxRaces = 100;
+// A reader asks for later blocks by itself.
+constexpr uint64_t kLocatedBytes = 256 << 20;
+
+Status NoSuchKey(const std::string& key) { return Refuse(Error::kNoSuchKey, "the key " + key + " does not exist"); }
+
+Status KeyInTheWay(const std::string& key, const FileStatus& other) {
+  const std::string kind = other.is_directory ? "directory" : other.symlink.empty() ? "file" : "symlink";
+  return Refuse(Error::kInvalidRequest, "cannot write " + key + ", because " + other.path + " is a " + kind +
+                                            "; a bucket is a tree of files, so it cannot have both the keys a and a/b");
+}
+
+Status RemoveEmptyDirectory(FileSystem& files, const VersionedFile& directory) {
+  PathCondition condition = HasSameRecord(directory);
+  condition.children = 0;
+  condition.version = directory.version;
+  return ChangeAtomically(files, {.conditions = {condition}, .removals = {directory.status.path}}).status();
+}
+
+}  // namespace
+
+PathCondition HasSameRecord(const VersionedFile& file) {
+  return {.path = file.status.path, .inode = file.status.inode, .xattr = Xattr{std::string(kRecordXattr), file.xattr}};
+}
+
+Status RepeatAfterRaces(const std::function<Status()>& attempt) {
+  Status status;
+  for (int races = 0; races < kMaxRaces; ++races) {
+    status = attempt();
+    if (!IsFailedCondition(status)) break;
+  }
+  return status;
+}
+
+PathCondition Destination::Unchanged() const {
+  if (!exists()) return PathCondition::Absent(path);
+  return {.path = path, .inode = reached.status.inode, .version = reached.version};
+}
+
+void Destination::ImplyParents(AtomicChange* change) const {
+  if (exists()) return;
+  change->conditions.push_back({.path = reached.status.path, .inode = reached.status.inode});
+  for (size_t end = path.find('/', reached.status.path.size() + 1); end != std::string::npos; end = path.find('/', end + 1)) {
+    const std::string parent = path.substr(0, end);
+    change->conditions.push_back(PathCondition::Absent(parent));
+    change->directories.push_back(parent);
+    change->attributes.push_back(WriteRecord(parent, {.is_implied = true}));
+  }
+}
+
+Result<Record> WriteObjectFile(FileSystem& files, const std::string& path, const std::vector<PathCondition>& conditions,
+                               const ProduceContent& produce) {
+  const std::string hidden = CopyingName(path, SecureRandom64());
+  TUSK_ASSIGN(
+      auto out,
+      files.Create(hidden, {.overwrite = true, .create_parents = false, .bytes_follow = true, .durable = true, .becomes = path}));
+  Result<Record> record = produce([&](std::string_view bytes) { return out->Write(bytes); });
+  const Status written = record.ok() ? CloseAtomically(*out, conditions, {WriteRecord(hidden, *record)}) : record.status();
+  if (written.ok()) return record;
+  out.reset();
+  const Status removed = files.Delete(hidden, false, Trash::kSkip).status();
+  if (!removed.ok()) LOG(WARNING) << "cannot remove the unfinished file " << hidden << ": " << removed;
+  return written;
+}
+
+Result<VersionedListing> Bucket::Look(const std::string& path, const Children& children) const {
+  return Ask({path, std::string(kRecordXattr), children.limit, "", children.first});
+}
+
+Result<VersionedListing> Bucket::Ask(const VersionQuery& query) const {
+  TUSK_ASSIGN(VersionedListing found, ListVersions(files_, query));
+  const FileStatus& reached = found.reached.status;
+  if (reached.path.size() < path_.size() || (reached.path == path_ && !reached.is_directory)) return NoSuchBucket(name_);
+  return found;
+}
+
+Result<FileStatus> Bucket::Stat() const {
+  TUSK_ASSIGN(VersionedListing found, Look(path_));
+  return std::move(found.reached.status);
+}
+
+// Only the replicas know how long a file is that is being written.
+Status Bucket::LearnLength(VersionedFile* file) const {
+  if (!file->status.under_construction || !file->is_readable || IsHiddenName(PathName(file->status.path))) return OkStatus();
+  const auto content = files_.Open(file->status.path);
+  if (content.ok() && (*content)->file().inode == file->status.inode) file->status.length = (*content)->length();
+  return content.status().code() == Code::kNotFound ? OkStatus() : content.status();
+}
+
+Result<KeyListing> Bucket::List(const ListQuery& query) const {
+  const ReadVersions read = [this](const VersionQuery& names) -> Result<VersionedListing> {
+    TUSK_ASSIGN(VersionedListing found, Ask(names));
+    for (VersionedFile& child : found.children) TUSK_TRY(LearnLength(&child));
+    return found;
+  };
+  return ListKeys(read, path_, query);
+}
+
+Result<StoredObject> Bucket::Find(const std::string& key, std::optional<uint64_t> read_offset) const {
+  const Result<std::string> path = PathOfKey(path_, key);
+  VersionQuery query{path.ok() ? *path : path_, std::string(kRecordXattr)};
+  query.read_offset = read_offset.value_or(0);
+  query.read_length = read_offset ? kLocatedBytes : 0;
+  TUSK_ASSIGN(VersionedListing found, Ask(query));
+  FileStatus& status = found.reached.status;
+  if (!path.ok() || status.path != *path || status.is_directory != key.ends_with('/') || !status.symlink.empty())
+    return NoSuchKey(key);
+  if (!found.reached.is_readable) return Refuse(Error::kAccessDenied, "you may not read " + status.path);
+  std::unique_ptr<InputStream> content;
+  if (read_offset && !status.is_directory) {
+    TUSK_ASSIGN(content, files_.Open(LocatedFile{status, std::move(found.blocks)}));
+    status.length = content->length();
+  } else {
+    TUSK_TRY(LearnLength(&found.reached));
+  }
+  Record record = RecordOf(found.reached);
+  if (!IsObject(found.reached, record)) return NoSuchKey(key);
+  return StoredObject{std::move(found.reached), std::move(record), std::move(content)};
+}
+
+Result<Destination> Bucket::Locate(const std::string& key) const {
+  TUSK_ASSIGN(const std::string path, PathOfKey(path_, key));
+  TUSK_ASSIGN(VersionedListing found, Look(path));
+  Destination place{path, std::move(found.reached)};
+  const FileStatus& reached = place.reached.status;
+  const bool needs_directory = !place.exists() || key.ends_with('/');
+  if (reached.is_directory && !needs_directory) {
+    TUSK_ASSIGN(const bool is_removed, RemoveImpliedTree(path));
+    // The caller begins again, as after any other race.
+    if (is_removed) return FailedCondition(path);
+  }
+  if (reached.is_directory != needs_directory || !reached.symlink.empty()) return KeyInTheWay(key, reached);
+  if (reached.under_construction)
+    return Refuse(Error::kOperationAborted, "another client is writing " + path + "; wait until it has ended");
+  if (Record record = RecordOf(place.reached); place.exists() && IsObject(place.reached, record))
+    place.etag = std::move(record.etag);
+  return place;
+}
+
+Result<Record> Bucket::Put(const std::string& key, const WriteCondition& condition, const ProduceContent& produce) const {
+  if (key.ends_with('/')) return PutDirectory(key, condition, produce);
+  Result<Record> written = Record();
+  bool has_begun = false;
+  const ProduceContent produce_once = [&](const TakeBytes& take) {
+    has_begun = true;
+    return produce(take);
+  };
+  std::string parent;
+  const Status status = RepeatAfterRaces([&]() -> Status {
+    TUSK_ASSIGN(const Destination place, Locate(key));
+    TUSK_TRY(condition.Check(place.etag));
+    parent = PathParent(place.path);
+    AtomicChange parents;
+    place.ImplyParents(&parents);
+    if (!parents.directories.empty()) TUSK_TRY(ChangeAtomically(files_, parents));
+    written = WriteObjectFile(files_, place.path,
+                              condition.is_set() ? std::vector{place.Unchanged()} : std::vector<PathCondition>(), produce_once);
+    // Another request has removed the empty directory.
+    if (!has_begun && written.status().code() == Code::kNotFound) return FailedCondition(parent);
+    return IsFailedCondition(written.status()) ? FailedPreconditions() : written.status();
+  });
+  if (status.ok()) return written;
+  if (!parent.empty()) RemoveImpliedDirectories(parent);
+  return status;
+}
+
+Result<Record> Bucket::PutDirectory(const std::string& key, const WriteCondition& condition,
+                                    const ProduceContent& produce) const {
+  TUSK_ASSIGN(const Record record, produce([](std::string_view bytes) {
+                return bytes.empty() ? OkStatus()
+                                     : Refuse(Error::kInvalidArgument,
+                                              "a key that ends with a slash is a directory, and can have no content");
+              }));
+  const auto mark = [&]() -> Status {
+    TUSK_ASSIGN(const Destination place, Locate(key));
+    TUSK_TRY(condition.Check(place.etag));
+    AtomicChange change{.conditions = {place.exists() ? HasSameRecord(place.reached) : place.Unchanged()}};
+    place.ImplyParents(&change);
+    if (!place.exists()) change.directories.push_back(place.path);
+    change.attributes.push_back(WriteRecord(place.path, record));
+    return ChangeAtomically(files_, change).status();
+  };
+  TUSK_TRY(RepeatAfterRaces(mark));
+  return record;
+}
+
+// A directory that still has children goes with the last of them.
+Status Bucket::DeleteDirectory(const VersionedFile& directory) const {
+  if (!IsObject(directory, RecordOf(directory))) return OkStatus();
+  if (directory.status.children == 0) return RemoveEmptyDirectory(files_, directory);
+  const AtomicChange change{.conditions = {HasSameRecord(directory)},
+                            .attributes = {WriteRecord(directory.status.path, {.is_implied = true})}};
+  return ChangeAtomically(files_, change).status();
+}
+
+Status Bucket::Delete(const std::string& key) const {
+  const Result<std::string> path = PathOfKey(path_, key);
+  if (!path.ok()) return Stat().status();
+  const auto remove = [&]() -> Status {
+    TUSK_ASSIGN(const VersionedListing found, Look(*path));
+    const FileStatus& status = found.reached.status;
+    if (status.path != *path || status.is_directory != key.ends_with('/') || !status.symlink.empty()) return OkStatus();
+    return status.is_directory ? DeleteDirectory(found.reached) : files_.Delete(*path, false, Trash::kUse).status();
+  };
+  TUSK_TRY(RepeatAfterRaces(remove));
+  RemoveImpliedDirectories(std::string(PathParent(*path)));
+  return OkStatus();
+}
+
+Result<bool> Bucket::RemoveImpliedTree(const std::string& path) const {
+  constexpr uint32_t kFewChildren = 16;
+  while (true) {
+    TUSK_ASSIGN(const VersionedListing found, Look(path, {.limit = kFewChildren}));
+    if (found.reached.status.path != path) return true;
+    if (!found.reached.status.is_directory || !RecordOf(found.reached).is_implied) return false;
+    for (const VersionedFile& child : found.children) {
+      TUSK_ASSIGN(const bool is_removed, child.status.is_directory ? RemoveImpliedTree(child.status.path) : false);
+      if (!is_removed) return false;
+    }
+    if (!found.children.empty()) continue;
+    TUSK_ASSIGN(const std::vector<std::string> attributes, files_.ListXattrs(path));
+    if (attributes.size() > 1) return false;
+    TUSK_TRY(RemoveEmptyDirectory(files_, found.reached));
+    return true;
+  }
+}
+
+void Bucket::RemoveImpliedDirectories(std::string path) const {
+  for (; path.size() > path_.size(); path = std::string(PathParent(path))) {
+    const Result<VersionedListing> found = Look(path);
+    if (!found.ok() || found->reached.status.path != path || found->reached.status.children > 0) return;
+    const Result<bool> is_removed = RemoveImpliedTree(path);
+    if (!is_removed.ok() || !*is_removed) return;
+  }
+}
+
+}  // namespace tusk::dfs::s3gateway

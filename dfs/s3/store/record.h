@@ -1,0 +1,63 @@
+// What the gateway stores in the attribute user.tusk.s3 of a file or directory (docs/developing/formats/s3.md).
+//
+// The attribute ends with the version that the file had when it was written. If another client changes the file, the versions
+// differ, and the ETag, the checksum and the user's metadata no longer count. Any user can write the attribute, so it is not trusted.
+// Thread: values and pure functions.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "dfs/client/versioned_listing.h"
+#include "dfs/protocol/atomic_change.h"
+#include "dfs/s3/wire/conditions.h"
+#include "dfs/s3/wire/payload.h"
+
+namespace tusk::dfs::s3gateway {
+
+inline constexpr std::string_view kRecordXattr = "user.tusk.s3";
+
+struct Record {
+  // The headers that a put stores and a get returns: Content-Type and its like, and x-amz-meta-*.
+  Fields headers{};
+  // A directory has one if its key was put.
+  std::string etag{};
+  // Of an upload in progress, these are what the object will have.
+  const ChecksumNames* algorithm = nullptr;
+  bool is_composite = false;
+  // This is in base64.
+  std::string checksum{};
+  // The upload that has made the object, and the sizes of its parts, such as "8388608*12 100*1". They are left out if too long.
+  std::string upload{}, parts{};
+  // The key for which an upload in progress is.
+  std::string key{};
+  // The directory was made only because an object lies in it.
+  bool is_implied = false;
+};
+
+// Returns the headers of a request that an object keeps. MetadataTooLarge, InvalidArgument.
+Result<Fields> StoredHeadersOf(const S3Request& request);
+Record RecordOfContent(Fields headers, const ContentSums& sums);
+std::string_view ChecksumTypeOf(const Record& record);
+
+std::string EncodeRecord(const Record& record);
+AttributeChange WriteRecord(const std::string& path, const Record& record);
+// A file without a valid ETag gets one that follows from its identity and version. It ends with -0, so that nobody takes it for an MD5.
+Record RecordOf(const VersionedFile& file);
+
+// A directory is an object of no bytes if its key was put, or if it is empty and no object has implied it.
+bool IsObject(const VersionedFile& file, const Record& record);
+
+std::string EncodePartSizes(const std::vector<uint64_t>& sizes);
+struct PartOfObject {
+  // This is missing if the object has fewer parts.
+  std::optional<ByteRange> range;
+  uint64_t parts = 0;
+};
+// Returns none if the text is not that of parts with `length` bytes in all.
+std::optional<PartOfObject> FindPart(std::string_view sizes, uint64_t length, uint64_t number);
+
+}  // namespace tusk::dfs::s3gateway
