@@ -17,6 +17,7 @@
 #include "sqlgateway/execution/warehouse/rows/unflushed_rows.h"
 #include "sqlgateway/execution/warehouse/rows/unique_keys.h"
 #include "sqlgateway/execution/warehouse/sequences.h"
+#include "sqlgateway/execution/warehouse/transactions/former_tables.h"
 #include "sqlgateway/execution/warehouse/transactions/lock_conflicts.h"
 #include "sqlgateway/execution/warehouse/transactions/row_locks.h"
 #include "sqlgateway/language/dialect/object_statements.h"
@@ -413,6 +414,10 @@ Result<Outcome> Session::Execute(const StatementPtr& statement, const std::vecto
     const auto* const hive = std::get_if<dialect::Hive>(&statement->body);
     if (hive != nullptr && hive->uses_client_files) return outcome;
     if (hive == nullptr) outcome = WithHiveHint(statement->text, outcome.status());
+    const std::optional<Status> lost_table = warehouse::ExplainByMovedTable(names_, outcome.status());
+    if (lost_table) outcome = *lost_table;
+    const bool has_sent_nothing = std::holds_alternative<dialect::Query>(statement->body);
+    if (lost_table && has_sent_nothing && stop == Stop::kNone && attempt < kTries) continue;
     if (names_.moved() && stop == Stop::kNone && attempt < 10 * kTries) continue;
     // Who loses a race with one statement need not hear of it.
     const bool race = FromStatus(outcome.status()).code == sqlstate::kSerialization;

@@ -4,6 +4,7 @@
 
 #include "common/text/ascii.h"
 #include "sqlgateway/execution/engine/query_profile.h"
+#include "sqlgateway/execution/warehouse/transactions/former_tables.h"
 #include "sqlgateway/server/worker/session.h"
 #include "sqlgateway/server/worker/settings.h"
 #include "sqlgateway/server/worker/wire.h"
@@ -78,7 +79,7 @@ Result<bool> Session::SendRows(Outcome& outcome, size_t* in_chunk, size_t* at, u
       // A system table may be listed only now.
       if (const Status unread = names_.TakeReadFailure(); !unread.ok()) next = unread;
       if (!next.ok()) {
-        all = next.status();
+        all = warehouse::ExplainByMovedTable(names_, next.status()).value_or(next.status());
         break;
       }
       *in_chunk = *next;

@@ -66,6 +66,11 @@ std::optional<catalog::Relation> AfterNameChanges(NameResolver& names, catalog::
   return std::nullopt;
 }
 
+bool HasLeftItsFolder(dfs::FileSystem& files, const catalog::Relation& table) {
+  const Result<dfs::FileStatus> folder = files.StatLink(table.folder);
+  return folder.ok() ? folder->is_directory && folder->inode != table.inode : folder.status().code() == Code::kNotFound;
+}
+
 }  // namespace
 
 Status NoRelation(const dialect::Name& name) {
@@ -231,6 +236,12 @@ Result<tables::SnapshotPtr> NameResolver::Committed(const catalog::Relation& rel
   auto committed = transaction_.state().snapshot_ms != 0 ? AtTransactionSnapshot(relation.folder, ingested)
                    : ingested == Ingested::kAll          ? catalog_.CaughtUp(relation.folder)
                                                          : catalog_.Snapshot(relation.folder);
+  // The log is read by its path, which a swap may have given to another table since the name was looked up.
+  if (in_statement_ && relation.inode != dfs::InodeId() && !relation.definition &&
+      (transaction_.state().has_queried || !committed.ok()) && HasLeftItsFolder(catalog_.files(), relation)) {
+    moved_ = true;
+    return Refuse(sqlstate::kSerialization, "a table has changed while the statement began");
+  }
   NoteIfReadFailure(committed.status());
   if (committed.ok()) NoteShape(relation, **committed, ingested);
   if (!committed.ok() && committed.status().code() == Code::kNotFound) {

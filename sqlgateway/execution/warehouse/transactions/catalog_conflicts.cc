@@ -196,6 +196,35 @@ Status CheckSchemaOfNewObject(NameResolver& names, const std::string& schema) {
   return ConcurrentUpdate("Somebody has dropped or renamed " + folder + ", in which this transaction creates a table.");
 }
 
+uint64_t ShapeOfType(const catalog::Relation& relation) {
+  if (!relation.definition || !catalog::IsFileOf(catalog::kTypeFile, relation.name)) return 0;
+  const catalog::UserType& type = relation.definition->type;
+  ByteWriter out;
+  out.Number(type.not_null ? 1 : 0);
+  for (const std::string& label : type.labels) out.Text(label);
+  for (const catalog::DomainCheck& check : type.checks) out.Text(check.text);
+  return std::hash<std::string>()(out.Take()) | 1;
+}
+
+// An enum that a table uses only gains labels, so it matters only to a commit that gives a table its columns.
+Status CheckTypesInStep(Context& context, const std::vector<tables::Change>& changes, dfs::AtomicChange* step) {
+  const bool sets_columns =
+      std::ranges::any_of(changes, [](const tables::Change& change) { return change.metadata.has_value(); });
+  if (!sets_columns && std::ranges::all_of(changes, [](const tables::Change& change) { return change.added.empty(); }))
+    return OkStatus();
+  for (const auto& [name, binding] : context.transaction.reads().bindings) {
+    if (!catalog::IsFileOf(catalog::kTypeFile, name.name)) continue;
+    const auto type = context.catalog.Find(name.schema, name.name);
+    if (IsReadFailure(type.status())) return type.status();
+    if (!type.ok() || !*type || !(*type)->definition || ((*type)->definition->type.is_enum && !sets_columns)) continue;
+    const std::string place = context.catalog.FolderOf(name.schema, name.name);
+    if (ShapeOfType(**type) != binding.shape)
+      return ConcurrentUpdate("Somebody has altered " + place + ", which this transaction has used.");
+    step->conditions.push_back({.path = place, .inode = (*type)->inode});
+  }
+  return OkStatus();
+}
+
 bool ChangesCatalog(const Transaction& transaction) {
   const auto is_lasting = [](const auto& change) { return change.schema != catalog::kTemporary; };
   const auto changes_shape = [&](const TableChange& table) {

@@ -21,6 +21,11 @@ Status NoteSchemaContents(Context& context, const std::string& schema);
 Status NoteSchemaOfNewObject(NameResolver& names, const std::string& schema);
 Status CheckSchemaOfNewObject(NameResolver& names, const std::string& schema);
 
+// Returns a hash of what a domain or an enum allows, or 0 for another object.
+uint64_t ShapeOfType(const catalog::Relation& relation);
+// Requires that the types which the transaction has used still allow the same values.
+Status CheckTypesInStep(Context& context, const std::vector<tables::Change>& changes, dfs::AtomicChange* step);
+
 // Whether the commit needs the catalog's versions. One that only changes rows does not.
 bool ChangesCatalog(const Transaction& transaction);
 

@@ -66,6 +66,7 @@ Result<dfs::AtomicChange> CommitStep::Plan() {
   if (std::exchange(has_planned_, true)) TUSK_TRY(CatchUp());
   dfs::AtomicChange step{.conditions = moves_.conditions, .renames = moves_.steps};
   TUSK_TRY(CheckLocksInStep(context_, changes_, &step));
+  TUSK_TRY(CheckTypesInStep(context_, changes_, &step));
   if (ChangesCatalog(context_.transaction)) TUSK_TRY(CheckCatalogInStep(context_, versions_, changes_, &step));
   // A replaced definition takes a GRANT with it, which may have been planned for the old file.
   if (!privileges_.empty() || !moves_.replaced.empty()) {

@@ -10,6 +10,7 @@
 #include "common/storage/crc32c.h"
 #include "dfs/client/atomic_change.h"
 #include "sqlgateway/execution/warehouse/names/name_resolver.h"
+#include "sqlgateway/execution/warehouse/transactions/catalog_conflicts.h"
 #include "sqlgateway/storage/catalog/catalog_versions.h"
 #include "sqlgateway/storage/tables/log_names.h"
 #include "sqlgateway/storage/tables/log_reader.h"
@@ -45,6 +46,15 @@ Result<std::optional<Succession>> ReadSuccession(dfs::FileSystem& files, const s
 Status AsConflict(const Status& status, const std::string& place) {
   if (status.ok() || IsReadFailure(status)) return status;
   return ConcurrentUpdate("Somebody has dropped or replaced " + place + ", and its former rows cannot be read any more.");
+}
+
+// A table that has lost its name is often dropped next, which moves it again while it is looked for.
+template <class Search>
+auto RepeatWhileTablesMove(const Search& search) {
+  constexpr int kMaxMoves = 5;
+  auto found = search();
+  for (int moves = 0; moves < kMaxMoves && found.status().code() == Code::kNotFound; ++moves) found = search();
+  return found;
 }
 
 // Goes back through the successions that have led to the table at `place` as long as they are wanted, and returns the earliest.
@@ -83,6 +93,18 @@ Status Overtaken(const std::string& folder) {
   return ConcurrentUpdate("Somebody has altered or truncated " + folder + ", which this transaction has used.");
 }
 
+std::optional<Status> ExplainByMovedTable(NameResolver& names, const Status& failure) {
+  if (failure.ok() || FromStatus(failure).code != sqlstate::kUndefinedFile) return std::nullopt;
+  for (const auto& [folder, read] : names.seen()) {
+    // A table that the transaction is creating has no log yet.
+    if (read->log_inode == 0) continue;
+    const Result<tables::SnapshotPtr> now = names.catalog().Snapshot(folder);
+    if (now.ok() ? (*now)->metadata.id != read->metadata.id : now.status().code() == Code::kNotFound)
+      return ConcurrentUpdate("Somebody has dropped, renamed or replaced " + folder + " while the statement read it.");
+  }
+  return std::nullopt;
+}
+
 bool MayChangeGeneration(const tables::CommitEntry& entry) {
   return entry.metadata || std::ranges::count(entry.transactions, kReplacedRowsMark, &tables::Transaction::application) > 0;
 }
@@ -105,12 +127,17 @@ Result<std::optional<catalog::Relation>> NameResolver::Bind(const dialect::Name&
     if (transaction_.uses().contains(place)) return found;
   }
   if (!found) return found;
+  if (const uint64_t type_shape = ShapeOfType(*found); type_shape != 0) {
+    // The rows that the transaction has written were checked against the type as it was.
+    if (bound == bindings.end() || !transaction_.HasLastingChanges()) bindings[name] = {found->inode, false, type_shape};
+    return found;
+  }
   NameBinding binding{found->inode, found->definition == nullptr, ShapeOfDefinition(*found)};
   if (snapshot_ms != 0 && bound != bindings.end() && bound->second.shape != binding.shape && binding.shape != 0)
     return ConcurrentUpdate("Somebody has replaced the view " + place + ", which this transaction has used.");
   if (snapshot_ms != 0 && binding.is_directory) {
-    const auto succession =
-        FindSuccession(catalog_.files(), place, [&](const Succession& one) { return one.time_ms > snapshot_ms; });
+    const auto is_later = [snapshot_ms](const Succession& one) { return one.time_ms > snapshot_ms; };
+    const auto succession = RepeatWhileTablesMove([&] { return FindSuccession(catalog_.files(), place, is_later); });
     // Whoever cannot read the table gets that error later.
     const bool is_closed = succession.status().code() == Code::kPermissionDenied && !catalog_.files().GetXattrs(place, {}).ok();
     if (!is_closed) TUSK_TRY(AsConflict(succession.status(), place));
@@ -134,7 +161,7 @@ Result<std::optional<catalog::Relation>> NameResolver::FormerTable(const dialect
     table.is_former = !binding.is_hearsay;
     return std::optional(std::move(table));
   };
-  Result<std::optional<catalog::Relation>> table = locate();
+  Result<std::optional<catalog::Relation>> table = RepeatWhileTablesMove(locate);
   TUSK_TRY(AsConflict(table.status(), place));
   return table;
 }
@@ -174,6 +201,8 @@ Result<int64_t> NameResolver::TimeOfOvertaking(const std::string& folder, const 
   TUSK_ASSIGN(const std::string former_folder, dfs::LocateInode(*files, first));
   const Result<int64_t> altered_ms = TimeOfNextGeneration(*files, former_folder, use.generation_version);
   if (IsReadFailure(altered_ms.status())) return altered_ms;
+  TUSK_ASSIGN(const dfs::FileStatus former, files->StatLink(former_folder));
+  if (former.inode != first) return NotFound(former_folder + " has moved again");
   return altered_ms.ok() ? std::min(*altered_ms, succession->time_ms) : succession->time_ms;
 }
 
@@ -183,9 +212,10 @@ Status NameResolver::FreezeIfOvertaken() {
   TUSK_TRY(CompareUsedTables());
   int64_t earliest_ms = std::numeric_limits<int64_t>::max();
   std::string overtaken;
-  for (const auto& [folder, use] : transaction_.uses()) {
+  for (const auto& used : transaction_.uses()) {
+    const auto& [folder, use] = used;
     if (!use.is_overtaken) continue;
-    const Result<int64_t> time_ms = TimeOfOvertaking(folder, use);
+    const Result<int64_t> time_ms = RepeatWhileTablesMove([&] { return TimeOfOvertaking(used.first, used.second); });
     TUSK_TRY(AsConflict(time_ms.status(), folder));
     if (*time_ms < earliest_ms) overtaken = folder;
     earliest_ms = std::min(earliest_ms, *time_ms);

@@ -9,6 +9,7 @@
 // Thread: that of the NameResolver.
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "dfs/protocol/atomic_change.h"
@@ -16,8 +17,13 @@
 
 namespace tusk::sql::warehouse {
 
+class NameResolver;
+
 // Returns the error 40001 for a table that the transaction has used.
 Status Overtaken(const std::string& folder);
+
+// Returns 40001 if the statement has missed a file because one of its tables was dropped, renamed or swapped while it ran.
+std::optional<Status> ExplainByMovedTable(NameResolver& names, const Status& failure);
 
 bool MayChangeGeneration(const tables::CommitEntry& entry);
 

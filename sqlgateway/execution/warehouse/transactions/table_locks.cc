@@ -81,6 +81,17 @@ void NoteTruncation(Context& context, const std::string& folder) {
   use->second.is_retired |= use->second.is_locked;
 }
 
+void LockCheckedRows(Context& context, const catalog::Relation& table, const tables::Snapshot& checked) {
+  const TableChange* const change = context.transaction.Find(table.folder);
+  if (table.schema == catalog::kTemporary || (change != nullptr && change->base < 0)) return;
+  TableUse& use = context.transaction.uses()[table.folder];
+  if (use.is_retired && use.version >= 0) return;
+  use.table_id = checked.metadata.id;
+  use.version = change != nullptr ? change->base : checked.version;
+  use.is_locked = true;
+  use.is_retired = true;
+}
+
 Status GuardRetiredTables(Context& context, std::vector<tables::Change>* changes) {
   for (const auto& [folder, use] : context.transaction.uses()) {
     // A DELETE after the lock would take rows with it that the transaction's earlier copy lacks.

@@ -21,6 +21,9 @@ Status RetireTablesOfSchema(Context& context, const std::string& schema);
 // Rows that arrive after a TRUNCATE survive it, so it retires only a table that was locked before.
 void NoteTruncation(Context& context, const std::string& folder);
 
+// Makes the commit fail if another transaction changes the rows that this one has checked.
+void LockCheckedRows(Context& context, const catalog::Relation& table, const tables::Snapshot& checked);
+
 // Checks the retired tables, and makes the commit of `changes` fail if their rows change before it.
 Status GuardRetiredTables(Context& context, std::vector<tables::Change>* changes);
 

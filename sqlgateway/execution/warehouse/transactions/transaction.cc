@@ -9,6 +9,7 @@
 #include "common/base/random.h"
 #include "common/base/try.h"
 #include "sqlgateway/execution/warehouse/properties/field_properties.h"
+#include "sqlgateway/execution/warehouse/properties/table_properties.h"
 #include "sqlgateway/storage/catalog/catalog.h"
 #include "sqlgateway/storage/tables/protocol_rules.h"
 #include "sqlgateway/values/protocol/sql_error.h"
@@ -238,6 +239,11 @@ uint64_t GenerationOfTable(const tables::Snapshot& table) {
     out.Number(field.nullable ? 1 : 0);
   }
   for (const tables::Constraint& check : tables::Constraints(table.metadata)) out.Text(check.name);
+  // A default partition takes the rows that no other one does, so each new partition changes where a row belongs.
+  const std::vector<AttachedPartition> partitions = AttachedPartitionsOf(table.metadata);
+  if (std::ranges::any_of(partitions, [](const AttachedPartition& partition) { return partition.bound.IsDefault(); })) {
+    for (const AttachedPartition& partition : partitions) out.Text(partition.bound_text);
+  }
   const auto mark = table.transactions.find(kReplacedRowsMark);
   out.Signed(mark == table.transactions.end() ? 0 : mark->second);
   return std::hash<std::string>()(out.Take()) | 1;

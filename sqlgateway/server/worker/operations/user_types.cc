@@ -7,6 +7,7 @@
 #include "sqlgateway/execution/warehouse/names/user_objects.h"
 #include "sqlgateway/execution/warehouse/properties/table_properties.h"
 #include "sqlgateway/execution/warehouse/rows/row_conditions.h"
+#include "sqlgateway/execution/warehouse/transactions/table_locks.h"
 #include "sqlgateway/server/worker/authorize.h"
 #include "sqlgateway/server/worker/operations/drop.h"
 #include "sqlgateway/server/worker/operations/operations.h"
@@ -130,6 +131,7 @@ Status VerifyDomain(Work& work, const dialect::Name& domain, std::set<dialect::N
     TUSK_ASSIGN(const std::string condition, warehouse::UserTypeCondition(work, table.snapshot->metadata.fields[column]));
     TUSK_TRY(warehouse::ReadAllRows(work, "SELECT count(*) FROM " + warehouse::RowSource(work, table) + " WHERE " + condition)
                  .status());
+    warehouse::LockCheckedRows(work, table.relation, *table.snapshot);
   }
   return OkStatus();
 }

@@ -60,6 +60,11 @@ def commit_together(*transactions):
     ("CREATE VIEW v AS TABLE t", "ALTER TABLE t RENAME TO old"),
     ("CREATE VIEW v AS SELECT n FROM t", "ALTER TABLE t RENAME n TO m"),
     ("CREATE TABLE v (m mood)", "DROP TYPE mood"),
+    ("CREATE TABLE v AS SELECT 'ok'::mood AS m", "ALTER TYPE mood RENAME VALUE 'ok' TO 'fine'"),
+    ("INSERT INTO amounts VALUES (-1)", "ALTER DOMAIN amount ADD CHECK (VALUE > 0)"),
+    ("INSERT INTO amounts VALUES (NULL)", "ALTER DOMAIN amount SET NOT NULL"),
+    ("CREATE TABLE v AS SELECT (-1)::amount AS n", "ALTER DOMAIN amount ADD CHECK (VALUE > 0)"),
+    ("INSERT INTO ranges VALUES (1)", "CREATE TABLE low PARTITION OF ranges FOR VALUES FROM (0) TO (10)"),
     ("CREATE TABLE racing.v (n int)", "DROP SCHEMA racing"),
     ("CREATE TABLE racing.v (n int)", "DROP SCHEMA racing CASCADE"),
 ])
@@ -68,6 +73,10 @@ def test_of_two_commits_that_exclude_each_other_exactly_one_succeeds(first, seco
         for round_number in range(ROUNDS):
             connection.execute(f"DROP SCHEMA IF EXISTS {SCHEMA}, racing CASCADE; CREATE SCHEMA {SCHEMA}; CREATE SCHEMA racing")
             connection.execute("CREATE TABLE t AS SELECT 1 AS n; CREATE TABLE u (n int); CREATE TABLE audit (n bigint); CREATE TYPE mood AS ENUM ('ok')")
+            if "amount" in second:
+                connection.execute("CREATE DOMAIN amount AS int; CREATE TABLE amounts (n amount)")
+            if "ranges" in second:
+                connection.execute("CREATE TABLE ranges (n int) PARTITION BY RANGE (n); CREATE TABLE rest PARTITION OF ranges DEFAULT")
             if round_number < 2:
                 early, late = (first, second) if round_number == 0 else (second, first)
                 connection.execute(f"BEGIN; {late}")
@@ -173,3 +182,33 @@ def test_a_transaction_that_retires_a_table_unread_does_not_miss_the_rows_of_its
         connection.execute(f"BEGIN; {retirement}; INSERT INTO audit SELECT count(*) FROM t")
         assert commit_together("INSERT INTO u VALUES (1); INSERT INTO t VALUES (1)") == [None]
         assert sqlstate(connection, "COMMIT") == "40001"
+
+
+@pytest.mark.parametrize("level", LEVELS)
+def test_readers_see_whole_tables_while_swaps_race_with_their_lookups(level):
+    def swap(connection):
+        for _ in range(40):
+            connection.execute("BEGIN; CREATE TABLE new AS SELECT generate_series(1, 50) AS n; ALTER TABLE t RENAME TO old; ALTER TABLE new RENAME TO t; COMMIT")
+            connection.execute("DROP TABLE old")
+
+    def read(swaps):
+        answers = set()
+        with connect() as connection:
+            while not swaps.done():
+                connection.execute(f"BEGIN ISOLATION LEVEL {level}")
+                try:
+                    answers.add((one(connection, "SELECT count(*) FROM t"), one(connection, "SELECT sum(n) FROM t")))
+                except psycopg.errors.SerializationFailure:
+                    answers.add("40001")
+                connection.execute("ROLLBACK")
+        return answers
+
+    with connect() as writer, ThreadPoolExecutor(3) as pool:
+        writer.execute("CREATE TABLE t AS SELECT generate_series(1, 50) AS n")
+        swaps = pool.submit(swap, writer)
+        answers = pool.map(read, [swaps] * 2)
+        with connect() as connection:
+            while not swaps.done():
+                assert one(connection, "SELECT sum(n) FROM t") == 1275
+        assert set().union(*answers) - {"40001"} == {(50, 1275)}
+        swaps.result()
