@@ -2,50 +2,35 @@
 
 #include <algorithm>
 #include <charconv>
-#include <utility>
+#include <cstdint>
+#include <optional>
 
 #include "ingest/databases/drivers/rows.h"
 
 namespace tusk::databases::capture {
 namespace {
 
-constexpr size_t kMaxNumericPrecision = 1000;
-
-// Each change rewrites the table, and the scale of PostgreSQL's quotients grows in steps of four.
-size_t GrownTo(size_t present, int64_t needed) {
-  return std::cmp_less_equal(needed, present) ? present : static_cast<size_t>(needed + 3) / 4 * 4;
-}
+constexpr int64_t kPlainNumericDigits = 21, kPlainNumericDecimals = 17;
 
 }  // namespace
 
 void NumericWidth::IncludeType(std::string_view type) {
   const std::optional<Digits> stored = NumericDigits(type);
-  if (!stored || stored->scale < 0 || stored->scale > stored->precision) return;
-  digits_ = std::max(digits_, static_cast<size_t>(stored->precision - stored->scale));
-  decimals_ = std::max(decimals_, static_cast<size_t>(stored->scale));
+  is_long_ |= type == kLongNumericType ||
+              (stored && (stored->precision - stored->scale > kPlainNumericDigits || stored->scale > kPlainNumericDecimals));
 }
 
-bool NumericWidth::IncludeValue(std::string_view value) {
+void NumericWidth::IncludeValue(std::string_view value) {
   int exponent = 0;
   if (const size_t mark = value.find_first_of("eE"); mark != value.npos) {
     const std::string_view power = value.substr(mark + (value.substr(mark + 1).starts_with('+') ? 2 : 1));
-    if (std::from_chars(power.data(), power.data() + power.size(), exponent).ec != std::errc()) return false;
+    if (std::from_chars(power.data(), power.data() + power.size(), exponent).ec != std::errc()) return;
     value = value.substr(0, mark);
   }
-  if (value.find_first_not_of("-+.0123456789") != value.npos) return true;
+  if (value.find_first_not_of("-+.0123456789") != value.npos) return;
   const size_t point = std::min(value.find('.'), value.size()), first = std::min(value.find_first_not_of("-+0"), point);
-  const size_t digits = GrownTo(digits_, static_cast<int64_t>(point - first) + exponent);
-  const size_t decimals =
-      GrownTo(decimals_, static_cast<int64_t>(point == value.size() ? 0 : value.find_last_not_of('0') - point) - exponent);
-  if (digits + decimals > kMaxNumericPrecision) return false;
-  digits_ = digits;
-  decimals_ = decimals;
-  return true;
-}
-
-std::string NumericWidth::Type() const {
-  return *this == NumericWidth() ? "numeric"
-                                 : "numeric(" + std::to_string(digits_ + decimals_) + "," + std::to_string(decimals_) + ")";
+  const auto decimals = static_cast<int64_t>(point == value.size() ? 0 : value.find_last_not_of('0') - point);
+  is_long_ |= static_cast<int64_t>(point - first) + exponent > kPlainNumericDigits || decimals - exponent > kPlainNumericDecimals;
 }
 
 }  // namespace tusk::databases::capture

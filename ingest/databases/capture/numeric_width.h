@@ -8,16 +8,20 @@
 
 namespace tusk::databases::capture {
 
+// As a column's type, this stands for a numeric that is stored as a string, so that it holds any value with its own scale. A
+// precision would not do, because it would pad every value with zeros.
+inline constexpr char kLongNumericType[] = "long numeric";
+
 class NumericWidth {
  public:
   void IncludeType(std::string_view type);
-  // Returns false if the column would round the value. It refuses other values that it cannot hold, such as Infinity.
-  bool IncludeValue(std::string_view value);
-  std::string Type() const;
+  // This ignores NaN and Infinity, which the column itself accepts or refuses.
+  void IncludeValue(std::string_view value);
+  std::string Type() const { return is_long_ ? kLongNumericType : "numeric"; }
   bool operator==(const NumericWidth&) const = default;
 
  private:
-  size_t digits_ = 21, decimals_ = 17;
+  bool is_long_ = false;
 };
 
 }  // namespace tusk::databases::capture

@@ -116,7 +116,9 @@ Status Replica::ReadNumericWidths() {
     const std::vector<tables::Field>& fields = table->snapshot->metadata.fields;
     for (auto& [index, width] : widths_) {
       const auto field = std::ranges::find(fields, source_.columns[index].name, &tables::Field::name);
-      if (field != fields.end()) width.IncludeType(warehouse::TypeName(*field));
+      if (field == fields.end()) continue;
+      const bool is_long = field->type == "string" && warehouse::ColumnType(*field).Is(sql::types::oid::kNumeric);
+      width.IncludeType(is_long ? kLongNumericType : warehouse::TypeName(*field));
     }
   }
   return OkStatus();
@@ -128,10 +130,7 @@ Status Replica::WidenNumerics(const std::function<std::vector<std::string_view>(
   std::map<size_t, NumericWidth> needed = widths_;
   for (const std::string_view row : rows()) {
     const std::vector<std::string_view> fields = SplitCopyFields(row);
-    for (auto& [index, width] : needed) {
-      if (!width.IncludeValue(fields.at(index)))
-        return Misfit(source_, index, row, sql::FromStatus(sql::Refuse("22003", "a numeric column holds at most 1000 digits")));
-    }
+    for (auto& [index, width] : needed) width.IncludeValue(fields.at(index));
   }
   if (needed == widths_) return OkStatus();
   TUSK_TRY(Open(false).status());
@@ -145,6 +144,17 @@ Result<warehouse::Target> Replica::Open(bool of_history) {
   TUSK_ASSIGN(std::optional<warehouse::Target> table, FindOwn(NameOf(of_history)));
   TUSK_ASSIGN(const std::vector<tables::Field> fields, workspace_.FieldsOf(StoredColumns(source_, of_history)));
   if (table && HaveSameFields(table->snapshot->metadata.fields, fields)) return std::move(*table);
+  for (const auto& [index, width] : widths_) {
+    if (!table || width == NumericWidth()) continue;
+    const std::vector<tables::Field>& stored = table->snapshot->metadata.fields;
+    const auto field = std::ranges::find(stored, source_.columns[index].name, &tables::Field::name);
+    // Release 0.2.0 gave a column with long values a precision.
+    if (field == stored.end() || warehouse::ColumnType(*field).modifier < 0) continue;
+    return sql::Refuse(sql::sqlstate::kInvalidTableDefinition,
+                       "column \"" + field->name + "\" of " + NameOf(of_history).Text() + " has the type " +
+                           warehouse::TypeName(*field) + ", which pads the source's values with zeros",
+                       kRefreshHint);
+  }
   return sql::Refuse(sql::sqlstate::kInvalidTableDefinition,
                      "the table " + NameOf(of_history).Text() + (table ? " has been altered" : " has been dropped or renamed"),
                      kRefreshHint);

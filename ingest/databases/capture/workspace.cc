@@ -7,6 +7,7 @@
 
 #include "common/base/random.h"
 #include "common/base/try.h"
+#include "ingest/databases/capture/numeric_width.h"
 #include "sqlgateway/execution/engine/scans/copy_source.h"
 #include "sqlgateway/execution/warehouse/files/data_files.h"
 #include "sqlgateway/execution/warehouse/files/deletion_vectors.h"
@@ -27,7 +28,10 @@ namespace {
 constexpr size_t kTextPieceBytes = 1 << 20, kMaxRowsOfGroup = 128;
 
 Result<tables::Field> FieldOfType(warehouse::Context& context, const std::string& type_name) {
-  TUSK_ASSIGN(const sql::types::Type type, warehouse::ResolveTypeName(context, type_name));
+  const bool is_long = type_name == kLongNumericType;
+  TUSK_ASSIGN(sql::types::Type type, warehouse::ResolveTypeName(context, is_long ? "numeric" : type_name));
+  // With the engine's own type, the column is not stored as a decimal.
+  if (is_long) type.engine_type = sql::types::EngineTypeOf(type);
   TUSK_ASSIGN(const sql::dialect::ColumnDefinition column, sql::analyzer::ColumnDefinitionOf("", type));
   TUSK_ASSIGN(const engine::TypeFacts facts, context.engine.Facts(column.type));
   if (facts.delta.empty()) return sql::Refuse(sql::sqlstate::kNotSupported, "tables cannot keep the type " + type_name);

@@ -35,7 +35,7 @@ class Subscriptions(CaptureCase):
         self.assertEqual(self.table_status("keyed", "copied_rows"), (2,))
 
     def test_a_value_that_does_not_fit_stops_only_its_table(self):
-        cases = [("numeric", "1e-1000"), ("numeric", "Infinity"), ("numeric(10,2)", "NaN"), ("int[]", "{{1},{2}}"),
+        cases = [("numeric", "NaN"), ("numeric", "Infinity"), ("numeric(10,2)", "NaN"), ("int[]", "{{1},{2}}"),
                  ("int[]", "[0:0]={1}"), ("numeric[]", "{0.1234567890123456789012345}"), ("timestamp", "294270-01-01")]
         self.source("CREATE TABLE fit (id int PRIMARY KEY); CREATE TABLE at_first (id int PRIMARY KEY, v numeric); INSERT INTO at_first VALUES (5, 'NaN')")
         for number, (kind, _) in enumerate(cases):

@@ -133,21 +133,39 @@ class Schema(CaptureCase):
 
     @pytest.mark.ci
     def test_a_plain_numeric_gets_the_digits_that_it_needs(self):
-        self.source("CREATE TABLE t (id int PRIMARY KEY, a numeric, b numeric); INSERT INTO t VALUES (1, 1 / 3.0, 1.50)")
+        self.source("""CREATE TABLE t (id int PRIMARY KEY, a numeric, b numeric, d numeric); INSERT INTO t VALUES (1, 1 / 3.0, 19.90, 19.9), (3, 5.0, 100, 7);
+            CREATE TABLE keyed (n numeric PRIMARY KEY); CREATE TABLE twins (n numeric); ALTER TABLE twins REPLICA IDENTITY FULL;
+            INSERT INTO keyed VALUES (1.50), (2.0); INSERT INTO twins VALUES (1.5), (1.50), (1.500)""")
         self.subscribe(", history")
-        self.tusk("CREATE VIEW plain AS SELECT id, b FROM t; CREATE MATERIALIZED VIEW live WITH (refresh = 'continuous') AS SELECT id, b FROM t")
+        rounded = "SELECT id, round(b / 1e20, 12) AS b, md5(b::text) FROM t"
+        self.tusk(f"CREATE VIEW plain AS SELECT id, b FROM t; CREATE MATERIALIZED VIEW live WITH (refresh = 'continuous') AS {rounded}")
         self.tusk("CREATE MATERIALIZED VIEW kept AS SELECT id, b FROM t")
         self.addCleanup(self.tusk, "DROP MATERIALIZED VIEW live")
-        for change in ("INSERT INTO t VALUES (2, 1e-30, -1e30)", "ALTER TABLE t RENAME a TO c", "UPDATE t SET b = b / 7e15, c = c / 7", "ALTER TABLE t DROP c"):
+        for change in ("INSERT INTO t VALUES (2, 1e-30, -1e30, 1 / 3.0); INSERT INTO keyed VALUES (1 / 3.0); INSERT INTO twins VALUES (1 / 3.0)",
+                       "ALTER TABLE t RENAME a TO c; DELETE FROM keyed WHERE n = 1.5; DELETE FROM twins WHERE scale(n) = 2",
+                       "UPDATE t SET b = b / 7e15, c = c / 7 WHERE id < 3; UPDATE keyed SET n = n * 1.0", "UPDATE t SET d = d * 1.0",
+                       "ALTER TABLE t DROP c", "UPDATE t SET b = 1e-1000 WHERE id = 2"):
             self.source(change)
             self.catch_up()
-            self.assertEqual(self.tusk("TABLE t ORDER BY b"), self.source("TABLE t ORDER BY b"), self.table_status("t"))
-            wait_until(lambda: self.tusk("TABLE live ORDER BY id") == self.source("SELECT id, b FROM t ORDER BY id"), change, 60)
+            for query in ("SELECT * FROM t ORDER BY b", "SELECT n::text FROM keyed ORDER BY keyed.n", "SELECT n::text FROM twins ORDER BY twins.n, 1",
+                          "SELECT count(DISTINCT n), sum(n)::text, count(*) FILTER (WHERE n = 1.5) FROM twins",
+                          "SELECT id, b::text, d::text FROM t ORDER BY id"):
+                self.assertEqual(self.tusk(query), self.source(query), self.table_status("t"))
+            wait_until(lambda: self.tusk("TABLE live ORDER BY id") == self.source(f"{rounded} ORDER BY id"), change, 60)
+            self.assert_history_is_current("t")
+            self.assertEqual(self.text_rows(self.tusk, "TABLE plain"), self.text_rows(self.source, "SELECT id, b FROM t"))
+        with self.assertRaises(psycopg.errors.NumericValueOutOfRange):
             self.tusk("REFRESH MATERIALIZED VIEW kept")
-            for query in "TABLE plain", "TABLE kept", "SELECT id, b FROM t_history WHERE valid_to IS NULL":
-                self.assertEqual(self.tusk(f"{query} ORDER BY id"), self.source("SELECT id, b FROM t ORDER BY id"))
-        self.source("UPDATE t SET b = 1e-1000")
-        self.assertRegex(self.await_stop("t"), "1000 digits.*text_columns")
+
+    def test_a_numeric_that_an_earlier_release_has_padded_is_copied_again(self):
+        self.source("CREATE TABLE t (id int PRIMARY KEY, n numeric); INSERT INTO t VALUES (1, 19.90)")
+        self.subscribe()
+        self.tusk("ALTER TABLE t ALTER n TYPE numeric(41,20)")
+        self.source("INSERT INTO t VALUES (2, 1 / 3.0)")
+        self.assertRegex(self.await_stop("t"), "pads.*REFRESH PUBLICATION")
+        self.tusk(f"ALTER SUBSCRIPTION {self.name} REFRESH PUBLICATION")
+        query = "SELECT n::text FROM t ORDER BY id"
+        wait_until(lambda: self.tusk(query) == self.source(query), "the new copy")
 
     def test_a_large_copy_holds_up_no_other_table(self):
         self.source("""CREATE TABLE small (id int PRIMARY KEY); CREATE TABLE t (id int PRIMARY KEY, n int, body text);
