@@ -72,7 +72,7 @@ class FileLoad {
     TUSK_ASSIGN(const std::string source, DefineSource());
     const auto created = Execute(FormatSql("CREATE TABLE {} AS {}", Table(), RawSql(source)));
     if (!pq::IsConnected(connection_.get())) return created.status().WithContext("the table may or may not have been created");
-    TUSK_TRY(created.status());
+    if (!created.ok()) return WithMisfitColumn(created.status());
     return PrintResult(PQcmdTuples(created->get())).WithContext("the table was created, but cannot be described");
   }
 
@@ -168,12 +168,19 @@ class FileLoad {
     const std::string_view sample = file.sample();
     const bool keeps_end = options_.csv.has_known_footer && options_.skip_footer == 0;
     if (keeps_end) return OkStatus();
-    const auto totals = FindTotalsRow(sample, file.layout(), options_.spelling);
+    // A sample that was cut at the end of a line is nearly full.
+    const bool is_whole = sample.size() + text::kMaxNoteBytes < text::kSampleBytes;
+    if (const auto first = is_whole ? FindLeadingTotals(sample, file.layout(), options_.spelling) : std::nullopt) {
+      return InvalidArgument(PlaceOfRow(sample, *first) + " has the totals of the rows below it; leave it out with --skip " +
+                             std::to_string(LineOfRow(sample, *first)) +
+                             " --header false --columns A,B,..., or load it as data with --keep-headings");
+    }
+    auto totals = FindTotalsRow(sample, file.layout(), options_.spelling);
+    if (!totals && is_whole) totals = FindTrailingSums(sample, file.layout(), options_.spelling);
     const auto row = totals ? totals : FindFootnotes(sample, file.layout());
     if (!row) return OkStatus();
     const std::string_view footer = sample.substr(static_cast<size_t>(row->data() - sample.data()));
-    const bool is_footer =
-        sample.size() < text::kSampleBytes / 2 && (!totals || text::HasOnlyNotes(footer.substr(row->size()), file.layout()));
+    const bool is_footer = is_whole && (!totals || text::HasOnlyNotes(footer.substr(row->size()), file.layout()));
     const std::string lines = is_footer ? std::to_string(text::CountFooterLines(footer) + options_.skip_footer) : "";
     return InvalidArgument(PlaceOfRow(sample, *row) + (totals ? " has the totals of the rows above it" : " looks like a note") +
                            (is_footer ? "; leave it out with --skip-footer " + lines : "; remove such lines") +
@@ -214,7 +221,24 @@ class FileLoad {
       TUSK_TRY(Execute("DROP TABLE pg_temp.tusk_load_file").status());
       TUSK_TRY(Execute(CreateStaged("tusk_load_file", path_, columns, flags_.options)).status());
     }
-    return SelectStaged("tusk_load_file", columns);
+    columns_ = std::move(columns);
+    return SelectStaged("tusk_load_file", columns_);
+  }
+
+  // The readers of typed formats do not say where a value was, so this tries each chosen type alone.
+  Status WithMisfitColumn(const Status& error) {
+    const SqlError cause = FromStatus(error);
+    const bool is_of_value = cause.code.starts_with("22") || cause.code.starts_with("23");
+    if (!is_of_value || cause.message.find(path_) != std::string::npos) return error;
+    for (const StagedColumn& column : columns_) {
+      if (column.type.empty()) continue;
+      const auto tried = Execute(FormatSql("SELECT count({}) FROM ({}) AS staged", SqlName(column.name),
+                                           RawSql(SelectStaged("tusk_load_file", columns_))));
+      if (tried.ok()) continue;
+      return ToPlainStatus(tried.status())
+          .WithContext(path_ + ": the column " + text::QuoteValue(column.name) + " does not fit the type " + column.type);
+    }
+    return ToPlainStatus(error).WithContext(path_);
   }
 
   // Several statements read the file, and each can send the same notice.
@@ -259,6 +283,7 @@ class FileLoad {
   std::shared_ptr<dfs::FileSystem> files_;
   // The copy of the file in the DFS.
   std::string path_;
+  std::vector<StagedColumn> columns_;
   std::set<std::string> shown_notices_;
 };
 

@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <cmath>
 #include <cstdlib>
+#include <span>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "common/text/ascii.h"
@@ -45,6 +47,55 @@ struct ColumnSum {
            std::abs(total - sum) <= std::min(0.005 * static_cast<double>(terms), std::abs(total) * 1e-3);
   }
 };
+
+struct QuantityRow {
+  std::string_view text;
+  std::vector<std::optional<double>> quantities{};
+  bool mentions_total = false;
+  // The row has neither a word nor a date.
+  bool is_bare = true;
+};
+
+// Returns the rows that have a number.
+std::vector<QuantityRow> QuantityRowsOf(std::string_view sample, const text::CsvLayout& layout, text::Spelling stated) {
+  const auto spellings = text::DetectSpellings(sample, layout, std::vector<std::optional<text::ValueKind>>(layout.width), stated);
+  std::vector<QuantityRow> rows;
+  std::string_view rest = sample.substr(layout.data_offset);
+  for (text::CsvRecord record; !rest.empty(); record.clear()) {
+    const text::CsvParse parse = layout.Parse(rest, &record);
+    if (!parse.ok()) break;
+    QuantityRow row{rest.substr(0, parse.bytes)};
+    rest.remove_prefix(parse.bytes);
+    row.quantities.resize(std::min(record.size(), layout.width));
+    for (size_t i = 0; i < row.quantities.size(); ++i) {
+      const std::string_view value = text::TrimSpaces(layout.ValueOf(record[i]).value_or(""));
+      row.quantities[i] = QuantityIn(value, spellings[i]);
+      if (row.quantities[i] || value.empty()) continue;
+      row.is_bare = false;
+      row.mentions_total |= text::MentionsTotal(value);
+    }
+    if (std::ranges::any_of(row.quantities, &std::optional<double>::has_value)) rows.push_back(std::move(row));
+  }
+  return rows;
+}
+
+ColumnSum SumOfColumn(std::span<const QuantityRow> rows, size_t column) {
+  ColumnSum sum;
+  for (const QuantityRow& row : rows) {
+    if (column >= row.quantities.size() || row.quantities[column].value_or(0) == 0) continue;
+    sum.sum += *row.quantities[column];
+    ++sum.terms;
+  }
+  return sum;
+}
+
+// Such a text begins with the mark of a footnote or with a label such as "Source:", or it is a sentence.
+bool IsWordedAsNote(std::string_view text) {
+  constexpr std::string_view kStarts[] = {"*", "†", "‡", "¹", "©", "(1)", "[1]", "1)"};
+  if (std::ranges::any_of(kStarts, [text](std::string_view start) { return text.starts_with(start); })) return true;
+  const auto spaces = std::ranges::count(text, ' ');
+  return text.find(": ") != text.npos || text.ends_with(':') || spaces >= 5 || (spaces >= 2 && text.ends_with('.'));
+}
 
 }  // namespace
 
@@ -91,40 +142,73 @@ std::optional<Heading> FindHeading(std::string_view sample, const text::CsvLayou
 }
 
 std::optional<std::string_view> FindTotalsRow(std::string_view sample, const text::CsvLayout& layout, text::Spelling stated) {
-  const auto spellings = text::DetectSpellings(sample, layout, std::vector<std::optional<text::ValueKind>>(layout.width), stated);
   std::vector<ColumnSum> columns(layout.width);
-  std::string_view rest = sample.substr(layout.data_offset);
-  for (text::CsvRecord record; !rest.empty(); record.clear()) {
-    const text::CsvParse parse = layout.Parse(rest, &record);
-    if (!parse.ok()) break;
-    bool has_sum = false;
-    for (size_t i = 0; i < std::min(record.size(), layout.width); ++i) {
-      const std::optional<double> quantity = QuantityIn(layout.ValueOf(record[i]).value_or(""), spellings[i]);
-      if (!quantity) continue;
-      has_sum |= columns[i].Equals(*quantity);
-      columns[i].sum += *quantity;
+  for (const QuantityRow& row : QuantityRowsOf(sample, layout, stated)) {
+    for (size_t i = 0; i < row.quantities.size(); ++i) {
+      if (!row.quantities[i]) continue;
+      if (row.mentions_total && columns[i].Equals(*row.quantities[i])) return row.text;
+      columns[i].sum += *row.quantities[i];
       ++columns[i].terms;
     }
-    if (has_sum && std::ranges::any_of(record, text::MentionsTotal, &text::CsvField::text)) return rest.substr(0, parse.bytes);
-    rest.remove_prefix(parse.bytes);
   }
   return std::nullopt;
+}
+
+std::optional<std::string_view> FindLeadingTotals(std::string_view text, const text::CsvLayout& layout, text::Spelling stated) {
+  const std::vector<QuantityRow> rows = QuantityRowsOf(text, layout, stated);
+  if (rows.empty() || !rows[0].mentions_total) return std::nullopt;
+  for (size_t i = 0; i < rows[0].quantities.size(); ++i) {
+    if (SumOfColumn(std::span(rows).subspan(1), i).Equals(rows[0].quantities[i].value_or(0))) return rows[0].text;
+  }
+  return std::nullopt;
+}
+
+std::optional<std::string_view> FindTrailingSums(std::string_view text, const text::CsvLayout& layout, text::Spelling stated) {
+  const std::vector<QuantityRow> rows = QuantityRowsOf(text, layout, stated);
+  if (rows.empty()) return std::nullopt;
+  const QuantityRow& last = rows.back();
+  const auto above = std::span(rows).first(rows.size() - 1);
+  size_t sums = 0, others = 0, most_terms = 0;
+  double largest = 0;
+  for (size_t i = 0; i < last.quantities.size(); ++i) {
+    const double total = last.quantities[i].value_or(0);
+    if (total == 0) continue;
+    const ColumnSum column = SumOfColumn(above, i);
+    // Without a label, only the error of floating point is allowed.
+    if (column.terms < 2 || std::abs(total - column.sum) > std::abs(total) * 1e-11) {
+      ++others;
+      continue;
+    }
+    ++sums;
+    most_terms = std::max(most_terms, column.terms);
+    largest = std::max(largest, std::abs(total));
+  }
+  // The other numbers may be averages, but then the row more likely continues a column of ids.
+  if (sums == 0 || sums <= others) return std::nullopt;
+  // Few or small numbers add up by chance, as 1, 2, 3 and 10, 20, 30 do. A missing label or a second sum makes up for that.
+  const bool lacks_label = last.is_bare && std::ranges::none_of(above, &QuantityRow::is_bare);
+  const size_t evidence = most_terms + (sums - 1) + (lacks_label ? 2 : 0) + (largest >= 100 ? 1 : 0);
+  return evidence >= 4 && (largest >= 10 || lacks_label) ? std::optional(last.text) : std::nullopt;
 }
 
 std::optional<std::string_view> FindFootnotes(std::string_view sample, const text::CsvLayout& layout) {
   std::optional<std::string_view> notes;
   bool has_data = false, follows_gap = false;
+  size_t data_rows = 0, worded_data_rows = 0;
   std::string_view rest = sample.substr(layout.data_offset);
   for (text::CsvRecord record; !rest.empty(); record.clear()) {
     const text::CsvParse parse = layout.Parse(rest, &record);
     if (!parse.ok()) return std::nullopt;
     const size_t filled = text::CountFilledFields(record);
-    const std::string_view first = filled == 1 ? text::TrimSpaces(record[0].text) : "";
-    if (filled > 0 && (first.empty() || text::IsNumberOrDate(first))) {
+    const std::string_view first = filled > 0 ? text::TrimSpaces(record[0].text) : "";
+    if (filled > 1 || (filled == 1 && (first.empty() || text::IsNumberOrDate(first)))) {
       has_data |= filled > 1;
+      ++data_rows;
+      worded_data_rows += IsWordedAsNote(first);
       notes.reset();
-    } else if (filled > 0 && has_data && follows_gap && !notes) {
-      notes = rest;
+    } else if (filled == 1 && has_data && !notes) {
+      // A column of titles or questions has such texts in its data too.
+      if (follows_gap || (IsWordedAsNote(first) && worded_data_rows * 4 < data_rows)) notes = rest;
     }
     follows_gap = filled == 0;
     rest.remove_prefix(parse.bytes);

@@ -25,7 +25,15 @@ std::optional<Heading> FindHeading(std::string_view sample, const text::CsvLayou
 // finds subtotals, and labels such as "Total 2026".
 std::optional<std::string_view> FindTotalsRow(std::string_view sample, const text::CsvLayout& layout, text::Spelling stated);
 
-// Returns the rows at the end that an empty row sets apart, and that have only words in their first field, as a note has.
+// Returns the first row if it mentions a total, and has the sum of the rows below it in some column. `text` is the whole file.
+std::optional<std::string_view> FindLeadingTotals(std::string_view text, const text::CsvLayout& layout, text::Spelling stated);
+
+// Returns the last row with numbers if it has the sums of the rows above it, whatever its label, and chance is unlikely to be the
+// reason. `text` is the whole file.
+std::optional<std::string_view> FindTrailingSums(std::string_view text, const text::CsvLayout& layout, text::Spelling stated);
+
+// Returns the rows at the end that have only words in their first field, as a note has. Either an empty row sets them apart, or they
+// are worded as a note, and the rows above them are not.
 std::optional<std::string_view> FindFootnotes(std::string_view sample, const text::CsvLayout& layout);
 
 }  // namespace tusk::sql::shell

@@ -106,6 +106,24 @@ class Load(unittest.TestCase):
         self.assertIn(": 3\n", self.cluster.tusk("load", self.write(HEADER + ROWS + "Total Care,,7\n", "brands.csv")))
         self.assert_refused("--header true", self.write("region,2026-01-01,2026-02-01\nnorth,1,2\n"))
 
+    def test_sums_and_notes_need_no_label_or_gap(self):
+        for last in (",,1202.5", "All parts,,1202.5"):
+            rows = ROWS if last[0] == "," else ROWS.replace("1200", "1100") + "pin,2026-02-02,100\n"
+            self.assert_refused("totals of the rows above.*--skip-footer 1", self.write(HEADER + rows + last + "\n"))
+        self.assert_refused("line 5: .*totals.*--skip-footer 2", self.write(HEADER + ROWS + "\n,,1202.5\nSource: export,,\n"))
+        self.assert_refused("line 2: .*totals of the rows below.*--skip 2", self.write(HEADER + "Total,,1202.5\n" + ROWS))
+        self.assert_loads("parts.csv", "--skip", "2", "--header", "false", "--columns", "item,day,weight")
+        for note in ("Source: ERP export", "* provisional", "Figures are provisional and may be revised."):
+            self.assert_refused("line 4: .*note.*--skip-footer 1", self.write(HEADER + ROWS + note + ",,\n"))
+        self.assert_loads("parts.csv", "--skip-footer", "1")
+
+    def test_rows_that_only_resemble_sums_or_notes_are_data(self):
+        for index, rows in enumerate(["a,1,\nb,2,\nc,3,", "a,1,10\nb,2,20\nc,3,30", "a,100,\nb,200,\nc,300,", "a,0,0\nb,0,0\nc,0,0\nd,0,0\n,0,0",
+                                      "a,1,\nb,1,\nc,1,\nd,1,\ne,4,", "a,0,\nb,0,\nc,0,\nd,500,\ne,500,", "a,1,10\nb,2,20\nc,3,70\nd,4,100",
+                                      "Total Care,7,1\nb,2,2\nc,3,3", "a,1,2\nNew York,,", "Alien: Romulus,1,2\nDune: Part Two,,"]):
+            loaded = json.loads(self.cluster.tusk("load", "--json", self.write(f"name,x,y\n{rows}\n", f"plain{index}.csv")))
+            self.assertEqual(loaded["rows"], len(rows.splitlines()))
+
     def test_assumptions_name_their_flags(self):
         name = self.write("Imię,Miasto\nann,Łódź\n".encode("cp1250"), "people.csv")
         said = self.cluster.expect("tusk", "load", name).stderr.splitlines()
@@ -127,8 +145,8 @@ class Load(unittest.TestCase):
             self.assertEqual([column["type"] for column in loaded["columns"]], ["part", "text", "numeric(5,2)", "bigint"], name)
             self.assertEqual(self.cluster.csv_rows("TABLE parts"), ["bolt,7,2.50,1"])
             self.cluster.csv_rows("DROP TABLE parts")
-            self.assert_refused('"2.5"', *load, "weight=integer")
-            self.assert_refused("too long", *load, "item=varchar(2)")
+            self.assert_refused(f'(?s)(?=.*{name})(?=.*weight).*"2.5"', *load, "weight=integer", "--type", "n=text")
+            self.assert_refused(f"(?s)(?=.*{name})(?=.*item).*too long", *load, "item=varchar(2)")
         nested = self.write('{"id": 1, "tags": ["a"], "size": {"Of Box": 2.5}, "any": 1}\n{"any": "x"}\n', "nested.json")
         self.assertEqual(self.cluster.tusk("load", nested, "--table", "chosen", "--type", "id=bigint").splitlines()[1:], self.cluster.tusk("load", nested).splitlines()[1:])
         self.assertEqual(self.cluster.csv_rows("TABLE chosen"), self.cluster.csv_rows("TABLE nested"))
