@@ -12,6 +12,10 @@ constexpr std::string_view kPasswordKeywords[] = {"password",      "passwd",    
                                                   "identified by", "secret_key",    "secret.key", "access_key",   "access.key",
                                                   "private_key",   "api_key",       "apikey",     "access_token", "auth_token",
                                                   "session_token", "session.token", "credentials"};
+// These count only before a colon, where they cannot be columns.
+constexpr std::string_view kPasswordKeys[] = {"token",       "authorization", "credential", "secretkey",
+                                              "secret-key",  "accesskey",     "access-key", "privatekey",
+                                              "private-key", "api-key",       "accountkey", "account_key"};
 
 bool IsKeywordLetter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_'; }
 
@@ -59,17 +63,27 @@ size_t FirstSecretValue(std::string_view text) {
   return std::string_view::npos;
 }
 
-// Finds PASSWORD 'x', password = x and IDENTIFIED BY 'x', also in statements that Tusk does not have. Returns the end of the keyword.
+// Whether the text begins with the colon of JSON or YAML. Its key may have quotes, which may be escaped for an outer string.
+bool BeginsWithKeyColon(std::string_view text) {
+  text.remove_prefix(std::min(text.find_first_not_of(" \t\r\n\"'\\"), text.size()));
+  return text.starts_with(':') && !text.starts_with("::");
+}
+
+// Finds PASSWORD 'x', password = x, "password": "x" and IDENTIFIED BY 'x', also in statements that Tusk does not have. Returns the
+// end of the keyword.
 size_t FindPasswordKeyword(std::string_view lower) {
   size_t first = lower.npos;
-  for (const std::string_view word : kPasswordKeywords) {
+  const auto find = [&](std::string_view word, bool needs_colon) {
     for (size_t at = lower.find(word); at < first; at = lower.find(word, at + 1)) {
-      const std::string_view next = lower.substr(std::min(lower.find_first_not_of(" \t\r\n\"", at + word.size()), lower.size()));
+      const std::string_view rest = lower.substr(at + word.size());
+      const std::string_view next = rest.substr(std::min(rest.find_first_not_of(" \t\r\n\""), rest.size()));
       const auto begins_value = [next](std::string_view start) { return next.starts_with(start); };
       constexpr std::string_view kValueStarts[] = {"'", "=", "$", "e'", "u&'", "/*"};
-      if (std::ranges::any_of(kValueStarts, begins_value)) first = at + word.size();
+      if (BeginsWithKeyColon(rest) || (!needs_colon && std::ranges::any_of(kValueStarts, begins_value))) first = at + word.size();
     }
-  }
+  };
+  for (const std::string_view word : kPasswordKeywords) find(word, false);
+  for (const std::string_view word : kPasswordKeys) find(word, true);
   return first;
 }
 

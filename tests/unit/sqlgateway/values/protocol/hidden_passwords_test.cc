@@ -24,6 +24,18 @@ TEST(HidePasswords, HidesThemHoweverTheyAreWritten) {
   }
 }
 
+TEST(HidePasswords, HidesTheValuesOfKeysInJsonAndYaml) {
+  EXPECT_EQ(HidePasswords(R"(SELECT '{"password": "x"}')"), R"(SELECT '{"password <hidden>)");
+  for (const char* const text :
+       {R"('{"Password" : "hunter2"}')", "'password: hunter2'", R"('{"client_secret":"hunter2"}')", R"('{"token": "hunter2"}')",
+        R"('{"a": "{\"refreshToken\": \"hunter2\"}"}')", "'{''token'': ''hunter2''}'", "'Authorization: Bearer hunter2'",
+        "'X-Api-Key: hunter2'", R"('{"SecretAccessKey": "hunter2"}')"}) {
+    EXPECT_TRUE(MayHavePassword(text)) << text;
+    EXPECT_EQ(HidePasswords(text).find("hunter2"), std::string::npos) << text;
+  }
+  EXPECT_FALSE(MayHavePassword(R"(SELECT password::text, "token"::text FROM t WHERE token = 'a')"));
+}
+
 TEST(HidePasswords, LeavesOtherStatementsAlone) {
   for (const char* const text :
        {"", "CREATE", "CREATE /*", "ALTER SUBSCRIPTION s DISABLE", "SELECT * FROM subscription WHERE server = 'a'",
