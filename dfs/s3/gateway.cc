@@ -152,9 +152,14 @@ Status Gateway::CheckConnection(const http::Request& request, const S3Request& p
   if (options_.secret)
     return request.is_encrypted ? OkStatus()
                                 : Refuse(Error::kAccessDenied, "this cluster is secured; write https:// in the endpoint");
-  if (request.method != "GET" && request.method != "HEAD" && http::FromOtherSite(request))
+  // Hadoop's client puts its audit record into Referer, so that header is no sign of a browser here.
+  http::Request sender;
+  for (const char* name : {"host", "origin", "sec-fetch-site", "sec-fetch-mode", "accept-language"}) {
+    if (const auto header = request.headers.find(name); header != request.headers.end()) sender.headers.insert(*header);
+  }
+  if (request.method != "GET" && request.method != "HEAD" && http::FromOtherSite(sender))
     return Refuse(Error::kAccessDenied, "a page of another host may not change objects here");
-  if (parsed.has_bucket_in_host || names_.Reached(request)) return OkStatus();
+  if (parsed.has_bucket_in_host || names_.Reached(sender)) return OkStatus();
   return Refuse(Error::kAccessDenied,
                 "the host is no known name of this gateway; use its address, or add the name to s3gateway.domains");
 }
