@@ -1,8 +1,10 @@
 #include <boost/json.hpp>
+#include <charconv>
 #include <utility>
 
 #include "common/base/try.h"
 #include "sqlgateway/storage/tables/action.h"
+#include "sqlgateway/storage/tables/action_count.h"
 #include "sqlgateway/storage/tables/path_text.h"
 #include "sqlgateway/storage/tables/schema_text.h"
 
@@ -209,6 +211,16 @@ constexpr std::pair<std::string_view, Result<Action> (*)(const json::object&)> k
     {"commitInfo", ReadCommitInfo}, {"sidecar", ReadSidecar},   {"domainMetadata", ReadDomain}};
 
 }  // namespace
+
+size_t ActionCountOf(std::string_view line) {
+  static const std::string kKey = ",\"" + std::string(kActionCountMember) + "\":";
+  const size_t comma = line.rfind(',');
+  if (comma == line.npos || !line.substr(comma).starts_with(kKey)) return 0;
+  line.remove_prefix(comma + kKey.size());
+  size_t count = 0;
+  const char* const end = std::from_chars(line.data(), line.data() + line.size(), count).ptr;
+  return line.substr(static_cast<size_t>(end - line.data())) == "}}" ? count : 0;
+}
 
 // The values of a line live in one piece of memory that the next line takes again.
 struct LineReader::Impl {

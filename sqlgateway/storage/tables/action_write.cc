@@ -3,6 +3,7 @@
 #include "common/base/json_writer.h"
 #include "common/base/version.h"
 #include "sqlgateway/storage/tables/action.h"
+#include "sqlgateway/storage/tables/action_count.h"
 #include "sqlgateway/storage/tables/path_text.h"
 #include "sqlgateway/storage/tables/schema_text.h"
 
@@ -96,13 +97,17 @@ void AppendLine(const Transaction& transaction, std::string* lines) {
   });
 }
 
-void AppendLine(const CommitInfo& info, std::string* lines) {
+void AppendLine(const CommitInfo& info, std::string* lines) { AppendCountingLine(info, 0, lines); }
+
+void AppendCountingLine(const CommitInfo& info, size_t following_actions, std::string* lines) {
   AppendAction("commitInfo", lines, [&](JsonWriter& json) {
     if (info.in_commit_ms) json.Add("inCommitTimestamp", *info.in_commit_ms);
     json.Add("timestamp", info.time_ms, "operation", info.operation);
     json.Object("operationParameters", [&] { json.AddUnlessEmpty("statement", info.statement, "tuskSources", info.sources); });
     json.AddUnlessEmpty("userName", info.user, "txnId", info.id, "tuskUsedTables", info.used_tables);
     json.Add("engineInfo", "Tusk/" + std::string(Version()));
+    // ActionCountOf expects it last.
+    if (following_actions > 0) json.Add(kActionCountMember, following_actions);
   });
 }
 

@@ -5,6 +5,7 @@
 #include "common/base/try.h"
 #include "common/text/hex.h"
 #include "sqlgateway/storage/tables/action.h"
+#include "sqlgateway/storage/tables/action_count.h"
 #include "sqlgateway/storage/tables/partition_text.h"
 #include "sqlgateway/storage/tables/protocol_rules.h"
 #include "sqlgateway/storage/tables/schema_text.h"
@@ -71,7 +72,6 @@ Result<std::string> CommitText(const Change& change, const Author& author, int64
   info.used_tables = change.used_tables;
   info.sources = change.sources;
   if (HasInCommitTimes(metadata)) info.in_commit_ms = now_ms;
-  AppendLine(info, &lines);  // the first line, where versions tell their time
   if (is_new || protocol != before) AppendLine(protocol, &lines);
   if (change.metadata) AppendLine(metadata, &lines);
   for (const Transaction& transaction : change.transactions)
@@ -89,6 +89,9 @@ Result<std::string> CommitText(const Change& change, const Author& author, int64
     TUSK_ASSIGN(DataFile named, WithPartition(file, metadata));
     AppendLine(ChangeFile{std::move(named)}, &lines);
   }
+  std::string first_line;  // where versions tell their time
+  AppendCountingLine(info, static_cast<size_t>(std::ranges::count(lines, '\n')), &first_line);
+  lines.insert(0, first_line);
   return lines;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/base/try.h"
+#include "sqlgateway/storage/tables/action_count.h"
 #include "sqlgateway/storage/tables/schema_text.h"
 
 namespace tusk::sql::tables {
@@ -48,7 +49,9 @@ Status ReadLines(std::string_view lines, const std::string& file,
 
 Result<CommitEntry> ReadCommit(std::string_view lines, const std::string& file) {
   CommitEntry entry;
-  TUSK_TRY(ReadLines(lines, file, [&](Action&& action, std::string_view) {
+  size_t actions = 0, announced = 0;
+  TUSK_TRY(ReadLines(lines, file, [&](Action&& action, std::string_view line) {
+    if (++actions == 1 && std::holds_alternative<CommitInfo>(action)) announced = ActionCountOf(line);
     return std::visit(
         [&]<class Each>(Each&& each) {
           using Kind = std::remove_cvref_t<Each>;
@@ -71,6 +74,10 @@ Result<CommitEntry> ReadCommit(std::string_view lines, const std::string& file) 
         },
         std::move(action));
   }));
+  if (actions <= announced) {
+    return Corruption(file + " is cut short: its first line announces " + std::to_string(announced) + " more, but " +
+                      std::to_string(actions - 1) + " follow; restore it from a copy");
+  }
   return entry;
 }
 
