@@ -4,6 +4,8 @@
 #include <set>
 #include <sstream>
 
+#include "sqlgateway/execution/warehouse/engine_calls.h"
+
 namespace tusk::sql::worker {
 
 void CatalogRegistry::AddTable(std::string name, std::string_view columns, std::vector<std::string> keys,
@@ -64,6 +66,15 @@ std::vector<RelationPtr> RelationsOfScan(SystemCatalog& catalog, const engine::V
     return relations;
   }
   return catalog.Relations();
+}
+
+void RequireDefinition(SystemCatalog& catalog, const RelationDescription& relation) {
+  if (relation.snapshot || !relation.source.is_table()) return;
+  const Status status = catalog.names().Described(relation.source).status();
+  // Only a dump lists a table that the user may not read, and it fails to lock the table if it needs it.
+  if (!status.ok() && FromStatus(status).code == sqlstate::kNoPermission) return;
+  const Status changed = Aborted("the log of " + relation.source.folder + " has changed while it was read; try again");
+  warehouse::OrThrow(Result<bool>(status.ok() ? changed : status));
 }
 
 }  // namespace tusk::sql::worker

@@ -86,5 +86,7 @@ uint32_t ParseOid(const std::string& text);
 // Returns the relations whose rows a scan needs. They are looked up by the first of `oid_columns` that the scan restricts.
 std::vector<RelationPtr> RelationsOfScan(SystemCatalog& catalog, const engine::VirtualScan& scan,
                                          const std::vector<std::string>& oid_columns);
+// A table whose log is damaged is described by its name alone. This throws its error, for rows that only the log can give.
+void RequireDefinition(SystemCatalog& catalog, const RelationDescription& relation);
 
 }  // namespace tusk::sql::worker

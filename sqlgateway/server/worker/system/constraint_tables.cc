@@ -43,7 +43,8 @@ struct ConstraintRow {
   engine::Cell index_name{};
 };
 
-void DescribeForeignKey(SystemCatalog& catalog, const tables::ForeignKey& key, ConstraintRow* row) {
+void DescribeForeignKey(SystemCatalog& catalog, const tables::ForeignKey& key, const engine::VirtualScan& scan,
+                        ConstraintRow* row) {
   row->on_update = key.on_update;
   row->on_delete = key.on_delete;
   row->match = key.match_full ? 'f' : 's';
@@ -53,6 +54,7 @@ void DescribeForeignKey(SystemCatalog& catalog, const tables::ForeignKey& key, C
   const auto target = catalog.Locate({key.referenced_schema, key.referenced_table});
   if (target) row->referenced = target->oid;
   const RelationPtr table = target ? catalog.Describe(*target) : nullptr;
+  if (table && scan.columns.contains("referenced_numbers")) RequireDefinition(catalog, *table);
   if (!table) return;
   row->referenced_columns = ColumnNumbers(*table, key.referenced_columns);
   const auto index = std::ranges::find_if(table->indexes, [&key](const tables::Index& one) {
@@ -89,7 +91,7 @@ void AddTableConstraints(SystemCatalog& catalog, const RelationDescription& tabl
   for (const tables::ForeignKey& key : table.foreign_keys) {
     ConstraintRow row = begin(key.name, 'f');
     row.columns = ColumnNumbers(table, key.columns);
-    if (scan.Wants("kind", "f")) DescribeForeignKey(catalog, key, &row);
+    if (scan.Wants("kind", "f")) DescribeForeignKey(catalog, key, scan, &row);
     rows->push_back(row.ToCells());
   }
   for (const warehouse::Check& check : table.checks) {
@@ -118,8 +120,16 @@ std::vector<RelationPtr> TablesWithConstraints(SystemCatalog& catalog, const eng
 }
 
 CatalogRows ConstraintRows(SystemCatalog& catalog, const engine::VirtualScan& scan) {
+  // psql's \dD joins all constraints to the domains.
+  const bool is_about_domains =
+      scan.columns.contains("domain_oid") && !scan.columns.contains("relation_oid") && scan.values.empty();
   CatalogRows rows;
-  for (const RelationPtr& table : TablesWithConstraints(catalog, scan)) AddTableConstraints(catalog, *table, scan, &rows);
+  for (const RelationPtr& table : TablesWithConstraints(catalog, scan)) {
+    if (!table->snapshot && !is_about_domains &&
+        scan.Wants("schema_oid", std::to_string(catalog.SchemaOid(table->source.schema))))
+      RequireDefinition(catalog, *table);
+    AddTableConstraints(catalog, *table, scan, &rows);
+  }
   if (!scan.Wants("relation_oid", "0")) return rows;
   for (const TypeDescription& domain : catalog.Types()) {
     for (const catalog::DomainCheck& check : domain.stored().checks) {
@@ -140,6 +150,7 @@ int IndexOptionOf(const std::string& ordering) {
 CatalogRows IndexRows(SystemCatalog& catalog, const engine::VirtualScan& scan) {
   CatalogRows rows;
   for (const RelationPtr& table : RelationsOfScan(catalog, scan, {"relation_oid", "oid"})) {
+    RequireDefinition(catalog, *table);
     for (const tables::Index& index : table->indexes) {
       std::vector<std::string> columns = KeyColumnsOf(index);
       columns.insert(columns.end(), index.included.begin(), index.included.end());

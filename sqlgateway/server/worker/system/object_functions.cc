@@ -240,6 +240,7 @@ void AddObjectFunctions(CatalogRegistry& registry) {
   registry.AddFunction("tusk_relation_bytes", {"UINTEGER"}, "BIGINT", [](SystemCatalog& catalog, const Arguments& given) {
     const uint32_t oid = ParseOid(given[0]);
     const RelationPtr table = catalog.Find(oid);
+    if (table && table->source.is_table() && !table->snapshot) return Cell();
     return ToCell(table && table->source.oid == oid ? SizeOf(*table).bytes : 0);
   });
 }

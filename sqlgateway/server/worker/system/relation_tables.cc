@@ -127,8 +127,11 @@ Cells ColumnRow(SystemCatalog& catalog, uint32_t relation, size_t number, const 
 }
 
 CatalogRows ColumnRows(SystemCatalog& catalog, const VirtualScan& scan) {
+  // pg_dump looks for the privileges of all columns, also of tables that it leaves out.
+  const bool needs_definitions = !catalog.IsDumping() || scan.columns.contains("type_oid");
   CatalogRows rows;
   for (const RelationPtr& relation : RelationsOfScan(catalog, scan, {"relation_oid"})) {
+    if (needs_definitions) RequireDefinition(catalog, *relation);
     for (size_t i = 0; i < relation->columns.size(); ++i) {
       const ColumnDescription& column = relation->columns[i];
       const bool has_sequence =
@@ -158,6 +161,7 @@ CatalogRows ColumnRows(SystemCatalog& catalog, const VirtualScan& scan) {
 CatalogRows DefaultRows(SystemCatalog& catalog, const VirtualScan& scan) {
   CatalogRows rows;
   for (const RelationPtr& table : RelationsOfScan(catalog, scan, {"relation_oid"})) {
+    RequireDefinition(catalog, *table);
     for (size_t i = 0; i < table->columns.size(); ++i) {
       const ColumnDescription& column = table->columns[i];
       if (column.default_text.empty()) continue;

@@ -168,8 +168,10 @@ RelationPtr SystemCatalog::Describe(const catalog::Relation& relation) {
   tables::SnapshotPtr snapshot;
   if (relation.is_table()) {
     auto read = names_.Described(relation);
-    // A directory without a log is no table.
-    if (!read.ok() && (!IsDumping() || HasSqlState(read.status(), sqlstate::kUndefinedTable))) return nullptr;
+    // A directory without a log is no table, but one whose log is damaged or too new is.
+    if (HasSqlState(read.status(), sqlstate::kUndefinedTable)) return nullptr;
+    const bool has_unusable_log = read.status().code() == Code::kCorruption || read.status().code() == Code::kUnimplemented;
+    if (!read.ok() && !has_unusable_log && !IsDumping()) return nullptr;
     if (read.ok()) snapshot = std::move(*read);
   } else if (relation.owner != state_.user && !IsDumping() && !names_.Find({relation.schema, relation.name}).ok()) {
     return nullptr;
