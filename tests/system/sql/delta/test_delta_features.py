@@ -422,7 +422,7 @@ class Jobs(Case):
             query = f"SELECT count(*), sum(n) FROM {name}"
             self.assertEqual([sql(query), theirs(name, query)], [[(2334, 333 * 2 + 667 * 10)]] * 2)
             self.assertEqual(sql(f"SELECT count(*) FROM {name} WHERE span = '2 days'"), [(333,)])
-        self.assertGreaterEqual(cluster.tusk("job", "-list", "all").count("SQL of"), 2 * 5 * 2)
+        self.assertGreaterEqual(cluster.tusk("job", "-list", "all").count("SQL: "), 2 * 5 * 2)
         self.assertEqual(notices, [], "no statement falls back to one worker")
         self.assertNotIn(".transaction-", cluster.tusk("dfs", "-ls", "/user/tusk/warehouse"))
 
