@@ -6,6 +6,7 @@
 #include "common/text/delimited.h"
 #include "sqlgateway/language/analyzer/casts.h"
 #include "sqlgateway/language/analyzer/expressions.h"
+#include "sqlgateway/language/analyzer/guards.h"
 #include "sqlgateway/language/analyzer/model_calls.h"
 #include "sqlgateway/language/analyzer/ordering.h"
 #include "sqlgateway/language/analyzer/sql_functions.h"
@@ -160,6 +161,22 @@ void GuardByFilter(const std::string& filter, Value* value) {
   *value = Renamed(*value, "(CASE WHEN " + filter + " THEN " + value->sql + " END)");
 }
 
+// The engine joins a subquery to all rows. FILTER is analyzed after the arguments, as in PostgreSQL, so this is a second pass.
+Status GuardSubqueriesByFilter(Scope& scope, const std::string& filter, Call* call, std::vector<SortKey>* keys) {
+  const PgQuery__FuncCall& syntax = call->syntax;
+  Guard guard(scope);
+  guard.SkipIf(filter + " IS NOT TRUE");
+  if (!syntax.agg_within_group && std::ranges::any_of(call->arguments, HasSubquery)) {
+    Call guarded{syntax, dialect::SystemNameOf(List(syntax.n_funcname, syntax.funcname))};
+    TUSK_TRY(AddArguments(scope, &guarded));
+    call->arguments = std::move(guarded.arguments);
+  }
+  if (std::ranges::any_of(*keys, HasSubquery, &SortKey::value)) {
+    TUSK_ASSIGN(*keys, AnalyzeSortKeys(scope, List(syntax.n_agg_order, syntax.agg_order)));
+  }
+  return OkStatus();
+}
+
 Status CheckDistinctOrder(Scope& scope, const Call& call, const std::vector<SortKey>& keys) {
   for (const SortKey& key : keys) {
     if (std::ranges::any_of(call.arguments, [&](const Value& argument) { return argument.sql == key.value.sql; })) continue;
@@ -225,6 +242,7 @@ Result<Call> PrepareCall(Scope& scope, const PgQuery__FuncCall& syntax) {
   if (syntax.agg_filter != nullptr) {
     TUSK_ASSIGN(const std::string filter, AnalyzeFilter(scope, syntax.agg_filter, "FILTER"));
     call.clauses.tail = " FILTER (WHERE " + filter + ")";
+    TUSK_TRY(GuardSubqueriesByFilter(scope, filter, &call, &keys));
     for (size_t i = 0; !syntax.agg_within_group && i < call.arguments.size(); ++i) GuardByFilter(filter, &call.arguments[i]);
     for (SortKey& key : keys) GuardByFilter(filter, &key.value);
   }
