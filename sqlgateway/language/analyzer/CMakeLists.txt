@@ -36,6 +36,7 @@ tusk_library(sqlgateway_analyzer
     padding.cc
     quantifiers.cc
     queries.cc
+    repeated_aggregates.cc
     results.cc
     scope.cc
     sequence_calls.cc

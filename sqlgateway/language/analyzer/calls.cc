@@ -9,6 +9,7 @@
 #include "sqlgateway/language/analyzer/guards.h"
 #include "sqlgateway/language/analyzer/model_calls.h"
 #include "sqlgateway/language/analyzer/ordering.h"
+#include "sqlgateway/language/analyzer/repeated_aggregates.h"
 #include "sqlgateway/language/analyzer/sql_functions.h"
 #include "sqlgateway/language/dialect/writer.h"
 
@@ -306,6 +307,7 @@ Result<Value> AnalyzeCall(Scope& scope, const PgQuery__FuncCall& syntax) {
   const bool sees_groups = std::exchange(scope.sees_groups, scope.sees_groups && !is_aggregate);
   TUSK_ASSIGN(Call call, PrepareCall(scope, syntax));
   scope.sees_groups |= sees_groups || is_aggregate;
+  if (is_aggregate) SeparateIfRepeated(scope.analysis, &call);
   TUSK_ASSIGN(std::optional<Value> shifted_sum, SumOfShiftedColumn(scope, call));
   if (syntax.agg_within_group && !signatures.empty() && signatures[0].kind == SignatureKind::kWindow)
     return Unsupported(scope, "the hypothetical-set aggregate " + std::string(call.name.name) + " is not supported",

@@ -5,6 +5,7 @@
 
 #include "sqlgateway/language/analyzer/casts.h"
 #include "sqlgateway/language/analyzer/expressions.h"
+#include "sqlgateway/language/analyzer/repeated_aggregates.h"
 #include "sqlgateway/language/dialect/query_extensions.h"
 
 namespace tusk::sql::analyzer {
@@ -37,6 +38,13 @@ Result<std::optional<size_t>> TargetNamedBy(Scope& scope, const Node& node, cons
     found = found.value_or(i);
   }
   return found;
+}
+
+std::optional<size_t> TargetWithText(const std::vector<Column>& targets, const std::string& sql) {
+  for (size_t i = 0; i < targets.size(); ++i) {
+    if (AreSameExpression(targets[i].value.sql, sql)) return i;
+  }
+  return std::nullopt;
 }
 
 Status ReadDirection(Scope& scope, const PgQuery__SortBy& sort, SortKey* key) {
@@ -112,9 +120,16 @@ Result<SortKey> AnalyzeKey(Scope& scope, const Node& node, std::vector<Column>* 
   TUSK_ASSIGN(key.value, Resolved(scope, std::move(key.value)));
   // The engine refuses a bare string as a key.
   if (key.value.form == Value::Form::kString) key.value.sql = "CAST(" + key.value.sql + " AS VARCHAR)";
-  for (size_t i = 0; targets != nullptr && i < targets->size() && !key.target; ++i) {
-    if ((*targets)[i].value.sql == key.value.sql) key.target = i;
+  if (targets == nullptr) return key;
+  key.target = TargetWithText(*targets, key.value.sql);
+  if (!key.target && IsVolatile(key.value) && scope.analysis.volatile_aggregates.size() > 1) {
+    // The statement's first volatile aggregate has no FILTER, and so other parentheses than its repetitions.
+    auto earlier = std::exchange(scope.analysis.volatile_aggregates, {});
+    const Result<Value> as_first = AnalyzeValue(scope, node);
+    scope.analysis.volatile_aggregates = std::move(earlier);
+    if (as_first.ok()) key.target = TargetWithText(*targets, as_first->sql);
   }
+  if (key.target) key.value.sql = (*targets)[*key.target].value.sql;
   return key;
 }
 

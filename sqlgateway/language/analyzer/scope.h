@@ -48,6 +48,8 @@ struct Analysis {
   std::vector<ChangeOfTable> changes{};
   // The volatile function that is being inlined.
   std::string volatile_function{};
+  // The calls of aggregates that have a volatile part. See repeated_aggregates.h.
+  std::vector<const PgQuery__FuncCall*> volatile_aggregates{};
   // Where the statement may give other values than in PostgreSQL.
   std::vector<SqlError> warnings{};
 };

@@ -1,4 +1,4 @@
-// The engine drops the columns of a subquery that nothing reads. One that takes a lock or sets a sequence must still be computed.
+// The engine drops the columns of a subquery that nothing reads. One with an effect, such as nextval, must still be computed.
 //
 // Thread: that of the planner.
 #pragma once
