@@ -116,7 +116,8 @@ Result<warehouse::Target> WithResultTypes(engine::Engine& engine, const warehous
     TUSK_ASSIGN(const dialect::ColumnDefinition definition, analyzer::ColumnDefinitionOf(fields[i].name, type));
     TUSK_ASSIGN(tables::Field wanted, FieldOfState(engine, fields[i].name, definition.type));
     warehouse::DeclareTypeName(definition.type_name, &wanted);
-    if (types::TypeText(warehouse::ColumnType(wanted)) == types::TypeText(stored)) continue;
+    const bool becomes_long = type.Is(types::oid::kNumeric) && wanted.type == "string" && fields[i].type != "string";
+    if (types::TypeText(warehouse::ColumnType(wanted)) == types::TypeText(stored) && !becomes_long) continue;
     fields[i].type = wanted.type;
     for (const auto name : {property::kType, property::kTypeName, property::kKeepsScale})
       warehouse::SetFieldProperty(name, warehouse::FieldProperty(wanted, name), &fields[i]);

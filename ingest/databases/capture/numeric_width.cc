@@ -8,16 +8,17 @@
 #include "ingest/databases/drivers/rows.h"
 
 namespace tusk::databases::capture {
-namespace {
-
-constexpr int64_t kPlainNumericDigits = 21, kPlainNumericDecimals = 17;
-
-}  // namespace
 
 void NumericWidth::IncludeType(std::string_view type) {
+  is_long_ |= type == kLongNumericType;
   const std::optional<Digits> stored = NumericDigits(type);
-  is_long_ |= type == kLongNumericType ||
-              (stored && (stored->precision - stored->scale > kPlainNumericDigits || stored->scale > kPlainNumericDecimals));
+  if (!stored) return;
+  const int64_t digits = stored->precision - stored->scale, decimals = stored->scale;
+  if (digits <= digits_ && decimals <= decimals_) return;
+  is_long_ |= digits < digits_ || decimals < decimals_;
+  short_type_ = type;
+  digits_ = digits;
+  decimals_ = decimals;
 }
 
 void NumericWidth::IncludeValue(std::string_view value) {
@@ -30,7 +31,7 @@ void NumericWidth::IncludeValue(std::string_view value) {
   if (value.find_first_not_of("-+.0123456789") != value.npos) return;
   const size_t point = std::min(value.find('.'), value.size()), first = std::min(value.find_first_not_of("-+0"), point);
   const auto decimals = static_cast<int64_t>(point == value.size() ? 0 : value.find_last_not_of('0') - point);
-  is_long_ |= static_cast<int64_t>(point - first) + exponent > kPlainNumericDigits || decimals - exponent > kPlainNumericDecimals;
+  is_long_ |= static_cast<int64_t>(point - first) + exponent > digits_ || decimals - exponent > decimals_;
 }
 
 }  // namespace tusk::databases::capture

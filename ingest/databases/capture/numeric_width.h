@@ -3,6 +3,7 @@
 // Thread: values.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <string_view>
 
@@ -17,11 +18,14 @@ class NumericWidth {
   void IncludeType(std::string_view type);
   // This ignores NaN and Infinity, which the column itself accepts or refuses.
   void IncludeValue(std::string_view value);
-  std::string Type() const { return is_long_ ? kLongNumericType : "numeric"; }
+  std::string Type() const { return is_long_ ? kLongNumericType : short_type_; }
   bool operator==(const NumericWidth&) const = default;
 
  private:
   bool is_long_ = false;
+  // Release 0.2.0 gave a column with long values a precision. It keeps that while its values fit.
+  std::string short_type_ = "numeric";
+  int64_t digits_ = 21, decimals_ = 17;
 };
 
 }  // namespace tusk::databases::capture

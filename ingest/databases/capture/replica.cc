@@ -117,7 +117,8 @@ Status Replica::ReadNumericWidths() {
     for (auto& [index, width] : widths_) {
       const auto field = std::ranges::find(fields, source_.columns[index].name, &tables::Field::name);
       if (field == fields.end()) continue;
-      const bool is_long = field->type == "string" && warehouse::ColumnType(*field).Is(sql::types::oid::kNumeric);
+      const sql::types::Type type = warehouse::ColumnType(*field);
+      const bool is_long = field->type == "string" && type.Is(sql::types::oid::kNumeric) && type.modifier < 0;
       width.IncludeType(is_long ? kLongNumericType : warehouse::TypeName(*field));
     }
   }
@@ -144,17 +145,6 @@ Result<warehouse::Target> Replica::Open(bool of_history) {
   TUSK_ASSIGN(std::optional<warehouse::Target> table, FindOwn(NameOf(of_history)));
   TUSK_ASSIGN(const std::vector<tables::Field> fields, workspace_.FieldsOf(StoredColumns(source_, of_history)));
   if (table && HaveSameFields(table->snapshot->metadata.fields, fields)) return std::move(*table);
-  for (const auto& [index, width] : widths_) {
-    if (!table || width == NumericWidth()) continue;
-    const std::vector<tables::Field>& stored = table->snapshot->metadata.fields;
-    const auto field = std::ranges::find(stored, source_.columns[index].name, &tables::Field::name);
-    // Release 0.2.0 gave a column with long values a precision.
-    if (field == stored.end() || warehouse::ColumnType(*field).modifier < 0) continue;
-    return sql::Refuse(sql::sqlstate::kInvalidTableDefinition,
-                       "column \"" + field->name + "\" of " + NameOf(of_history).Text() + " has the type " +
-                           warehouse::TypeName(*field) + ", which pads the source's values with zeros",
-                       kRefreshHint);
-  }
   return sql::Refuse(sql::sqlstate::kInvalidTableDefinition,
                      "the table " + NameOf(of_history).Text() + (table ? " has been altered" : " has been dropped or renamed"),
                      kRefreshHint);

@@ -64,7 +64,9 @@ Value Renamed(const Value& value, std::string sql) {
 }
 
 Value FromEngine(std::string sql, types::Type type) {
-  if (type.oid == types::oid::kEngine || type.engine_type.empty()) return Computed(std::move(sql), std::move(type));
+  const bool is_long_numeric = type.engine_type == types::EngineTypeOf({types::oid::kNumeric});
+  if (type.oid == types::oid::kEngine || type.engine_type.empty() || is_long_numeric)
+    return Computed(std::move(sql), std::move(type));
   type.engine_type.clear();
   return {"CAST(" + sql + " AS " + types::EngineTypeOf(type) + ")", type};
 }

@@ -41,8 +41,10 @@ std::string TypeName(const tables::Field& field) {
 
 types::Type ColumnType(const tables::Field& field) {
   const std::string shown = ShownType(field);
-  const types::Type stored = types::FromEngineType(shown.empty() ? engine::EngineType(field.type) : shown);
+  types::Type stored = types::FromEngineType(shown.empty() ? engine::EngineType(field.type) : shown);
   std::optional<types::Type> declared = types::ParseTypeText(FieldProperty(field, field_property::kTypeName));
+  // The mark lets a view or a copy of a numeric of any length be stored in the same way.
+  if (stored.Is(types::oid::kNumeric) && shown == types::EngineTypeOf({types::oid::kNumeric})) stored.engine_type = shown;
   if (!declared) return stored;
   declared->dimensions = stored.dimensions;
   return *declared;

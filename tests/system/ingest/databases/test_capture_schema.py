@@ -137,8 +137,8 @@ class Schema(CaptureCase):
             CREATE TABLE keyed (n numeric PRIMARY KEY); CREATE TABLE twins (n numeric); ALTER TABLE twins REPLICA IDENTITY FULL;
             INSERT INTO keyed VALUES (1.50), (2.0); INSERT INTO twins VALUES (1.5), (1.50), (1.500)""")
         self.subscribe(", history")
-        rounded = "SELECT id, round(b / 1e20, 12) AS b, md5(b::text) FROM t"
-        self.tusk(f"CREATE VIEW plain AS SELECT id, b FROM t; CREATE MATERIALIZED VIEW live WITH (refresh = 'continuous') AS {rounded}")
+        shown = "SELECT id, b, round(b / 1e20, 12) AS rounded, md5(b::text) FROM t"
+        self.tusk(f"CREATE VIEW plain AS SELECT id, b FROM t; CREATE MATERIALIZED VIEW live WITH (refresh = 'continuous') AS {shown}")
         self.tusk("CREATE MATERIALIZED VIEW kept AS SELECT id, b FROM t")
         self.addCleanup(self.tusk, "DROP MATERIALIZED VIEW live")
         for change in ("INSERT INTO t VALUES (2, 1e-30, -1e30, 1 / 3.0); INSERT INTO keyed VALUES (1 / 3.0); INSERT INTO twins VALUES (1 / 3.0)",
@@ -151,21 +151,21 @@ class Schema(CaptureCase):
                           "SELECT count(DISTINCT n), sum(n)::text, count(*) FILTER (WHERE n = 1.5) FROM twins",
                           "SELECT id, b::text, d::text FROM t ORDER BY id"):
                 self.assertEqual(self.tusk(query), self.source(query), self.table_status("t"))
-            wait_until(lambda: self.tusk("TABLE live ORDER BY id") == self.source(f"{rounded} ORDER BY id"), change, 60)
+            wait_until(lambda: self.tusk("TABLE live ORDER BY id") == self.source(f"{shown} ORDER BY id"), change, 60)
             self.assert_history_is_current("t")
-            self.assertEqual(self.text_rows(self.tusk, "TABLE plain"), self.text_rows(self.source, "SELECT id, b FROM t"))
-        with self.assertRaises(psycopg.errors.NumericValueOutOfRange):
-            self.tusk("REFRESH MATERIALIZED VIEW kept")
+            self.tusk("REFRESH MATERIALIZED VIEW kept; DROP TABLE IF EXISTS copied; CREATE TABLE copied AS SELECT id, b FROM t")
+            for query in "TABLE plain", "TABLE kept", "TABLE copied":
+                self.assertEqual(self.text_rows(self.tusk, query), self.text_rows(self.source, "SELECT id, b FROM t"))
 
-    def test_a_numeric_that_an_earlier_release_has_padded_is_copied_again(self):
+    def test_a_numeric_that_an_earlier_release_has_padded_follows_its_source(self):
         self.source("CREATE TABLE t (id int PRIMARY KEY, n numeric); INSERT INTO t VALUES (1, 19.90)")
         self.subscribe()
-        self.tusk("ALTER TABLE t ALTER n TYPE numeric(41,20)")
-        self.source("INSERT INTO t VALUES (2, 1 / 3.0)")
-        self.assertRegex(self.await_stop("t"), "pads.*REFRESH PUBLICATION")
-        self.tusk(f"ALTER SUBSCRIPTION {self.name} REFRESH PUBLICATION")
-        query = "SELECT n::text FROM t ORDER BY id"
-        wait_until(lambda: self.tusk(query) == self.source(query), "the new copy")
+        self.disable()
+        self.tusk(f"ALTER TABLE t ALTER n TYPE numeric(41,20); ALTER SUBSCRIPTION {self.name} ENABLE")
+        for change in "INSERT INTO t VALUES (2, 1 / 3.0)", "INSERT INTO t VALUES (3, 1e-30)", "DELETE FROM t WHERE id = 1":
+            self.source(change)
+            self.catch_up()
+            self.assertEqual(self.tusk("TABLE t ORDER BY id"), self.source("TABLE t ORDER BY id"), self.table_status("t"))
 
     def test_a_large_copy_holds_up_no_other_table(self):
         self.source("""CREATE TABLE small (id int PRIMARY KEY); CREATE TABLE t (id int PRIMARY KEY, n int, body text);
