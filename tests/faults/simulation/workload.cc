@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/base/try.h"
+#include "dfs/client/atomic_change.h"
 #include "tests/faults/simulation/kernel/scheduler.h"
 #include "tests/faults/simulation/verifier.h"
 
@@ -23,9 +24,9 @@ uint64_t ChooseLength(Random& random) {
 // An operation may fail, but not by denying what nobody else changes: that is how one that was done twice, or never, shows
 // itself.
 std::string Denied(const std::string& operation, const std::string& path, const Status& status) {
-  if (status.code() != Code::kNotFound && status.code() != Code::kAlreadyExists && status.code() != Code::kFailedPrecondition) {
-    return {};
-  }
+  const bool is_denial = status.code() == Code::kNotFound || status.code() == Code::kAlreadyExists ||
+                         status.code() == Code::kFailedPrecondition || dfs::IsFailedCondition(status);
+  if (!is_denial) return {};
   return operation + " of " + path + " was denied what is certain: " + status.ToString();
 }
 
@@ -191,7 +192,9 @@ Status Workload::WriteCopy(const std::string& path, FileState state) {
   model_.Set(path, {std::nullopt, state});
   TUSK_ASSIGN(auto out, fs_.Create(UnfinishedCopyOf(path), {.becomes = path}));
   TUSK_TRY(out->Write(Content(state.seed, state.base, state.most)));
-  TUSK_TRY(out->Close());
+  const dfs::AttributeChange version{
+      .kind = dfs::AttributeChange::Kind::kVersionXattr, .path = UnfinishedCopyOf(path), .xattr = {"user.version", ""}};
+  TUSK_TRY(IsConditional() ? dfs::CloseAtomically(*out, {dfs::PathCondition::Absent(path)}, {version}) : out->Close());
   Owe(path, {state});
   return OkStatus();
 }
@@ -269,7 +272,10 @@ std::string Workload::Concat() {
     return Denied("write", source, written);
   }
   model_.BeginConcat(target, source);
-  if (const Status done = fs_.Concat(target, {source}); !done.ok()) return Denied("concat", target, done);
+  const Status done = IsConditional()
+                          ? dfs::ChangeAtomically(fs_, {.conditions = {{.path = source}}, .joined = {target, source}}).status()
+                          : fs_.Concat(target, {source});
+  if (!done.ok()) return Denied("concat", target, done);
   model_.EndConcat(target, source);
   promised_();
   model_.Release(target);
@@ -278,7 +284,8 @@ std::string Workload::Concat() {
 
 std::string Workload::MakeFolder() {
   const std::string made = here_ + "/d" + std::to_string(++files_);
-  if (const Status done = fs_.Mkdirs(made); !done.ok()) return Denied("mkdirs", made, done);
+  const Status done = IsConditional() ? dfs::ChangeAtomically(fs_, {.directories = {made}}).status() : fs_.Mkdirs(made);
+  if (!done.ok()) return Denied("mkdirs", made, done);
   model_.AddFolder(made);
   promised_();
   if (random_.OneIn(2)) here_ = made;
@@ -289,7 +296,11 @@ std::string Workload::Delete() {
   const auto picked = model_.PickClosed(random_);
   if (!picked || !model_.Claim(picked->first)) return {};
   model_.Doubt(picked->first, std::nullopt);
-  const auto deleted = fs_.Delete(picked->first, false);
+  const auto deleted = [&]() -> Result<bool> {
+    if (!IsConditional()) return fs_.Delete(picked->first, false);
+    TUSK_TRY(dfs::ChangeAtomically(fs_, {.conditions = {{.path = picked->first}}, .removals = {picked->first}}).status());
+    return true;
+  }();
   if (!deleted.ok()) return Denied("delete", picked->first, deleted.status());
   Owe(picked->first, std::nullopt);
   if (!*deleted) return "an acknowledged file was not there to be deleted: " + picked->first;

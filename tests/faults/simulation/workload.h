@@ -62,6 +62,8 @@ class Workload {
   std::string ReadLog();
   Status WriteCopy(const std::string& path, FileState state);  // the same; until then nothing is at the path
   void Owe(const std::string& path, const PathState& state);
+  // Whether to use an atomic change with conditions, as the S3 gateway does. One that is applied twice fails its condition.
+  bool IsConditional() const { return files_ % 2 == 0; }
   std::string NewPath() { return here_ + "/f" + std::to_string(++files_); }
 
   dfs::FileSystem& fs_;
