@@ -1,6 +1,7 @@
-"""distcp and backups with SeaweedFS as the S3 server, also behind a proxy that spoils its replies."""
+"""distcp and backups with SeaweedFS and with another cluster's gateway as the S3 server, also behind a proxy that spoils its replies."""
 import base64
 import contextlib
+import getpass
 import hashlib
 import http.client
 import http.server
@@ -15,7 +16,8 @@ from pathlib import Path
 import pytest
 from free_subnet import free_subnet
 from local_cluster import LocalCluster, seeded_random
-from seaweedfs_server import S3_PORT, SECRET_KEY, SeaweedFs
+from s3_gateway import endpoint_of, s3_client
+from seaweedfs_server import SECRET_KEY, SeaweedFs
 
 pytestmark = pytest.mark.ci
 
@@ -38,7 +40,7 @@ class Proxy(http.server.BaseHTTPRequestHandler):
         self.key, self.query = urllib.parse.unquote(url.path.removeprefix("/bucket/")), dict(urllib.parse.parse_qsl(url.query))
 
         def forward():
-            with contextlib.closing(http.client.HTTPConnection(self.server.server_address[0], S3_PORT)) as server:
+            with contextlib.closing(http.client.HTTPConnection(self.server.target)) as server:
                 server.request(self.command, self.path, sent, {name: value for name, value in self.headers.items() if name != "Expect"})
                 reply = server.getresponse()
                 return reply.status, {name: value for name, value in reply.getheaders() if name != "Transfer-Encoding"}, reply.read()
@@ -55,11 +57,34 @@ class Proxy(http.server.BaseHTTPRequestHandler):
     do_GET = do_HEAD = do_PUT = do_POST = do_DELETE = answer
 
 
+class OtherCluster:
+    """The gateway of an unsecured cluster, which checks no signature. `read` takes the file from its DFS."""
+
+    def __init__(self, cluster):
+        self.cluster, self.client = cluster, s3_client(cluster)
+        self.client.create_bucket(Bucket="bucket")
+        credentials = cluster.scratch / "credentials"
+        credentials.touch(0o600)
+        credentials.write_text(f"[default]\naws_access_key_id = {getpass.getuser()}\naws_secret_access_key = {SECRET_KEY}\n")
+        self.env = {"TUSK_S3_ENDPOINT": endpoint_of(cluster), "TUSK_S3_CREDENTIALS_FILE": str(credentials)}
+
+    def read(self, key):
+        self.cluster.tusk("dfs", "-get", "-f", f"/buckets/bucket/{key}", "object")
+        return (self.cluster.scratch / "object").read_bytes()
+
+    def write(self, key, data):
+        self.client.put_object(Bucket="bucket", Key=key, Body=data)
+
+
 class S3(unittest.TestCase):
+    @classmethod
+    def start_server(cls):
+        return cls.enterClassContext(SeaweedFs(cls.host))
+
     @classmethod
     def setUpClass(cls):
         cls.host = f"{free_subnet()}.1"
-        cls.s3 = cls.enterClassContext(SeaweedFs(cls.host))
+        cls.s3 = cls.start_server()
         cls.cluster = cls.enterClassContext(LocalCluster("--secure", "--no-console", nodes=1))
         cls.cluster.env |= cls.s3.env
         cls.files = {"empty": b"", "a-b/x": b"1", "a.b": b"2", "a/x": b"3", "a0": b"4", "a +%41&<é😀/ b+": b"5", "large": seeded_random("s3").randbytes(34 << 20)}
@@ -71,7 +96,7 @@ class S3(unittest.TestCase):
 
     def behind(self, spoil=lambda line, forward: forward(), rule=lambda request: None):
         proxy = self.enterContext(http.server.ThreadingHTTPServer((self.host, 0), Proxy))
-        proxy.spoil, proxy.rule = spoil, rule
+        proxy.spoil, proxy.rule, proxy.target = spoil, rule, self.s3.env["TUSK_S3_ENDPOINT"].removeprefix("http://")
         threading.Thread(target=proxy.serve_forever).start()
         self.addCleanup(proxy.shutdown)
         return {"TUSK_S3_ENDPOINT": f"http://{self.host}:{proxy.server_port}"}
@@ -224,6 +249,10 @@ class S3(unittest.TestCase):
         self.assertIn("NoSuchBucket", self.cluster.refused("distcp", "s3://missing/x", "/x"))
         self.assertIn("-atomic", self.cluster.refused("distcp", "-atomic", "/tree", "s3://bucket/x"))
         self.assertNotIn("hidden", self.cluster.refused("distcp", "/tree", "s3a://key:hidden@bucket/x"))
+
+    def test_wrong_keys_are_named(self):
+        if isinstance(self.s3, OtherCluster):
+            self.skipTest("an unsecured cluster checks no signature")
         wrong = self.cluster.scratch / "wrong"
         wrong.write_text("aws_access_key_id=tusk\naws_secret_access_key=wrong")
         for mode, message in (0o644, "chmod 600"), (0o600, "403"):
@@ -241,3 +270,9 @@ class S3(unittest.TestCase):
         self.cluster.tusk("dfs", "-get", "/tmp", "staging")
         places = [self.cluster.directory / name for name in ("logs", "data/jobtracker", "data/node1/tasktracker")]
         self.cluster.expect("grep", "-rlF", SECRET_KEY, "staging", *places, code=1)
+
+
+class OwnGateway(S3):
+    @classmethod
+    def start_server(cls):
+        return OtherCluster(cls.enterClassContext(LocalCluster("--s3", "--no-console", nodes=1)))

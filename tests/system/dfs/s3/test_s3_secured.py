@@ -6,7 +6,16 @@ import urllib.error
 import urllib.request
 
 import pytest
-from s3_gateway import PAGES_PORT, PORT, authority_of, keys_of, list_keys, read_object, refused, s3_client
+from s3_gateway import (
+    PAGES_PORT,
+    PORT,
+    authority_of,
+    keys_of,
+    list_keys,
+    read_object,
+    refused,
+    s3_client,
+)
 from waiting import wait_until
 
 pytestmark = [pytest.mark.ci, pytest.mark.cluster("--s3", "--secure", "--no-console", "--set", "daemon.log_debug=true", nodes=1)]

@@ -10,7 +10,7 @@ import re
 import unittest
 from collections.abc import Iterator
 from decimal import Decimal
-from typing import Any
+from typing import Any, ClassVar
 
 import psycopg
 import pyarrow as pa
@@ -214,9 +214,9 @@ class DaysOfTimestamps(Case):
 
     # Havana's clocks go back to midnight, and those of St. John's went back across it. Sao Paulo has skipped midnight, Apia a whole
     # day, and Lord Howe Island skips half an hour.
-    CHANGES = {"America/New_York": "2026-03-08 07:00", "America/Havana": "2026-11-01 05:00", "America/St_Johns": "2006-10-29 02:31",
-               "America/Sao_Paulo": "2018-11-04 03:00", "Pacific/Apia": "2011-12-30 10:00", "Australia/Lord_Howe": "2026-10-03 15:30",
-               "Asia/Kathmandu": "2025-12-31 18:15"}
+    CHANGES: ClassVar = {"America/New_York": "2026-03-08 07:00", "America/Havana": "2026-11-01 05:00", "America/St_Johns": "2006-10-29 02:31",
+                         "America/Sao_Paulo": "2018-11-04 03:00", "Pacific/Apia": "2011-12-30 10:00", "Australia/Lord_Howe": "2026-10-03 15:30",
+                         "Asia/Kathmandu": "2025-12-31 18:15"}
 
     def test_no_row_is_lost_around_a_change_of_the_clocks(self) -> None:
         rng = seeded_random("days of timestamps")
