@@ -15,12 +15,14 @@ Status CopyStoragePolicy(FileSystem& fs, const FileStatus& original, const FileS
 }
 
 // Only a member may set a group, but whoever may write to a directory inherits its group. So the copy of somebody else goes into
-// the original and out again, in one step that nobody can observe.
+// the original, or beside an original file, and out again, in one step that nobody can observe.
 Status CopyGroup(FileSystem& fs, const FileStatus& original, const FileStatus& copy) {
   if (original.group == copy.group) return OkStatus();
   Status set = fs.SetOwner(copy.path, "", original.group);
   if (set.code() != Code::kPermissionDenied) return set;
-  const std::string inside = JoinDfsPath(original.path, ".inherit-" + std::to_string(SecureRandom64()));
+  TUSK_ASSIGN(const FileStatus directory, original.is_directory ? original : fs.Stat(std::string(PathParent(original.path))));
+  if (directory.group != original.group) return set;
+  const std::string inside = JoinDfsPath(directory.path, ".inherit-" + std::to_string(SecureRandom64()));
   return fs.RenameAll({{.from = copy.path, .to = inside, .inherits = true}, {.from = inside, .to = copy.path}});
 }
 
@@ -43,6 +45,12 @@ Status CopyDirectoryAttributes(FileSystem& fs, const std::string& original, cons
   TUSK_TRY(CopyStoragePolicy(fs, wanted, found));
   TUSK_TRY(CopyGroup(fs, wanted, found));
   return CopyPermissions(fs, original, copy);
+}
+
+Status CopyFilePermissions(FileSystem& fs, const FileStatus& original, const FileStatus& copy) {
+  if (original.group == copy.group && original.mode == copy.mode && !original.has_acl && !copy.has_acl) return OkStatus();
+  TUSK_TRY(CopyGroup(fs, original, copy));
+  return CopyPermissions(fs, original.path, copy.path);
 }
 
 }  // namespace tusk::dfs

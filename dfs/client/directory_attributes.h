@@ -1,4 +1,4 @@
-// Prepares a directory that will stand in for another one, or replace it.
+// Prepares a directory or file that will stand in for another one, or replace it.
 //
 // Errors: those of FileSystem. kPermissionDenied also if the caller may not write to the original and is not in its group.
 // Thread: any; blocks.
@@ -13,5 +13,8 @@ namespace tusk::dfs {
 // Gives the caller's empty directory `copy` the group, mode, ACL and storage policy of `original`, so that what is created in
 // either gets the same attributes. The owner, quotas and extended attributes are not copied.
 Status CopyDirectoryAttributes(FileSystem& fs, const std::string& original, const std::string& copy);
+
+// Gives the caller's file `copy` the group, mode and ACL of the file `original`.
+Status CopyFilePermissions(FileSystem& fs, const FileStatus& original, const FileStatus& copy);
 
 }  // namespace tusk::dfs

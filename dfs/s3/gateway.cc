@@ -7,12 +7,14 @@
 #include <utility>
 
 #include "common/base/json_writer.h"
+#include "common/base/random.h"
 #include "common/base/refused_credentials.h"
 #include "common/base/try.h"
 #include "common/http/url.h"
 #include "common/net/token_state.h"
 #include "common/security/s3_keys.h"
 #include "common/text/delimited.h"
+#include "common/text/hex.h"
 #include "dfs/client/on_behalf_of.h"
 #include "dfs/s3/calls/call.h"
 #include "dfs/s3/wire/errors.h"
@@ -199,6 +201,7 @@ void Gateway::Serve(http::Exchange& exchange) {
   if (status.ok() || counted.has_client_gone()) return;
   const ErrorCode error = ErrorCodeOf(status);
   const http::Request& request = exchange.request();
+  const std::string request_id = text::FixedWidthHex(SecureRandom64(), 16);
   metrics_
       .Counter("tusk_s3gateway_errors_total", "Requests that have failed, by S3's error code.",
                {{"code", std::string(error.name)}})
@@ -206,14 +209,17 @@ void Gateway::Serve(http::Exchange& exchange) {
   if (error.http_status >= 500 && error.http_status != 501) {
     server_errors_.Increment();
     // The query is left out, because it may have a signature.
-    LOG(WARNING) << call_name << " " << request.path << " from " << request.peer << ": " << status;
+    LOG(WARNING) << call_name << " " << request.path << " from " << request.peer << " (request " << request_id << "): " << status;
   }
   // An answer that is shorter than its length ends the connection.
   if (counted.has_answered()) return;
   if (!call_name.empty()) counted.DiscardBody();
   XmlWriter xml("Error");
   xml.Text("Code", error.name).Text("Message", status.message()).Text("Resource", http::PercentEncode(request.path, "/"));
-  static_cast<void>(counted.Answer(xml.Finish(error.http_status)));
+  xml.Text("RequestId", request_id);
+  http::Response response = xml.Finish(error.http_status);
+  response.headers["x-amz-request-id"] = request_id;
+  static_cast<void>(counted.Answer(std::move(response)));
 }
 
 }  // namespace tusk::dfs::s3gateway

@@ -107,7 +107,7 @@ Status DeleteBucket(const Call& call) {
     for (const Upload& upload : own_uploads) TUSK_TRY(uploads.Abort(upload));
     TUSK_TRY(RemoveExpiredUploads(Bucket(call.own_files, bucket.name(), bucket.path()), 0));
     TUSK_ASSIGN(const VersionedListing rest, bucket.Look(bucket.path(), {.limit = UINT32_MAX}));
-    for (const VersionedFile& child : rest.children) TUSK_TRY(bucket.RemoveImpliedTree(child.status.path));
+    for (const VersionedFile& child : rest.children) TUSK_TRY(bucket.RemoveImpliedTree(child.status.path, true));
   }
   const Status removed = call.files.Delete(bucket.path(), false, Trash::kSkip).status();
   TUSK_TRY(removed.code() == Code::kNotEmpty ? not_empty : removed);

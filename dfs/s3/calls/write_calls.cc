@@ -22,24 +22,26 @@ Result<const ChecksumNames*> NamedAlgorithm(const S3Request& request, const Chec
 }
 
 // The payload's headers are checked before anything is written.
-Result<ProduceContent> ContentOfRequest(const Call& call, const Fields& headers, const ChecksumNames* algorithm) {
+Result<Content> ContentOfRequest(const Call& call, const Fields& headers, const ChecksumNames* algorithm) {
   TUSK_ASSIGN(Payload payload, Payload::Of(call.request, call.caller, {.algorithm = algorithm}));
-  return ProduceContent(
-      [&call, headers, unread = std::make_shared<Payload>(std::move(payload))](const TakeBytes& take) -> Result<Record> {
-        TUSK_ASSIGN(const ContentSums sums, call.ReadPayload(std::move(*unread), take));
-        return RecordOfContent(headers, sums);
-      });
+  const auto unread = std::make_shared<Payload>(std::move(payload));
+  const auto produce = [&call, headers, unread](const TakeBytes& take) -> Result<Record> {
+    TUSK_ASSIGN(const ContentSums sums, call.ReadPayload(std::move(*unread), take));
+    return RecordOfContent(headers, sums);
+  };
+  return Content{produce, unread->length()};
 }
 
-Result<ProduceContent> ContentOfCopy(const StoredObject& source, ByteRange range, const Fields& headers,
-                                     const ChecksumNames* algorithm) {
+Result<Content> ContentOfCopy(const StoredObject& source, ByteRange range, const Fields& headers,
+                              const ChecksumNames* algorithm) {
   if (range.length > kMaxCopyBytes)
     return Refuse(Error::kInvalidRequest, "one call copies at most 5 GiB; copy the object in parts");
-  return ProduceContent([&source, range, headers, algorithm](const TakeBytes& take) -> Result<Record> {
+  const auto produce = [&source, range, headers, algorithm](const TakeBytes& take) -> Result<Record> {
     ContentHasher hasher(algorithm);
     TUSK_TRY(ReadContent(source, range, [&](std::string_view bytes) { return hasher.Add(bytes, take); }));
     return RecordOfContent(headers, hasher.Finish());
-  });
+  };
+  return Content{produce, range.length};
 }
 
 Result<StoredObject> OpenCopySource(const Call& call) {
@@ -83,7 +85,7 @@ Status PutObject(const Call& call) {
   TUSK_ASSIGN(const WriteCondition condition, WriteConditionOf(call.request));
   TUSK_ASSIGN(const Fields headers, StoredHeadersOf(call.request));
   TUSK_ASSIGN(const ChecksumNames* const algorithm, NamedAlgorithm(call.request, nullptr));
-  TUSK_ASSIGN(const ProduceContent content, ContentOfRequest(call, headers, algorithm));
+  TUSK_ASSIGN(const Content content, ContentOfRequest(call, headers, algorithm));
   TUSK_ASSIGN(const Record record, bucket.Put(call.request.key, condition, content));
   return AnswerWrite(call, record);
 }
@@ -101,7 +103,7 @@ Status CopyObject(const Call& call) {
     return Refuse(Error::kInvalidRequest, "a copy of an object to itself must change its metadata");
   TUSK_ASSIGN(const Fields headers, has_new_headers ? StoredHeadersOf(request) : source.record.headers);
   TUSK_ASSIGN(const ChecksumNames* const algorithm, NamedAlgorithm(request, source.record.algorithm));
-  TUSK_ASSIGN(const ProduceContent content, ContentOfCopy(source, {0, source.length()}, headers, algorithm));
+  TUSK_ASSIGN(const Content content, ContentOfCopy(source, {0, source.length()}, headers, algorithm));
   TUSK_ASSIGN(const Record record, bucket.Put(request.key, condition, content));
   return AnswerCopy(call, "CopyObjectResult", record);
 }
@@ -111,8 +113,8 @@ Status UploadPart(const Call& call) {
   TUSK_ASSIGN(const Bucket bucket, call.OpenBucket());
   const Uploads uploads(bucket, call.own_files);
   TUSK_ASSIGN(const Upload upload, uploads.Find(call.request));
-  TUSK_ASSIGN(const ProduceContent content, ContentOfRequest(call, {}, upload.record.algorithm));
-  TUSK_ASSIGN(const Record part, uploads.PutPart(upload, number, content));
+  TUSK_ASSIGN(const Content content, ContentOfRequest(call, {}, upload.record.algorithm));
+  TUSK_ASSIGN(const Record part, uploads.PutPart(upload, number, content.produce));
   return AnswerWrite(call, part);
 }
 
@@ -125,8 +127,8 @@ Status UploadPartCopy(const Call& call) {
   const std::string_view wanted = call.request.Header("x-amz-copy-source-range");
   const ByteRange whole{0, source.length()};
   TUSK_ASSIGN(const ByteRange range, wanted.empty() ? whole : ParseCopyRange(wanted, source.length()));
-  TUSK_ASSIGN(const ProduceContent content, ContentOfCopy(source, range, {}, upload.record.algorithm));
-  TUSK_ASSIGN(const Record part, uploads.PutPart(upload, number, content));
+  TUSK_ASSIGN(const Content content, ContentOfCopy(source, range, {}, upload.record.algorithm));
+  TUSK_ASSIGN(const Record part, uploads.PutPart(upload, number, content.produce));
   return AnswerCopy(call, "CopyPartResult", part);
 }
 

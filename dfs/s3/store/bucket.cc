@@ -7,6 +7,7 @@
 #include "common/base/random.h"
 #include "common/base/try.h"
 #include "dfs/client/atomic_file.h"
+#include "dfs/client/directory_attributes.h"
 #include "dfs/protocol/path.h"
 #include "dfs/s3/store/names.h"
 #include "dfs/s3/wire/errors.h"
@@ -17,6 +18,12 @@ namespace {
 constexpr int kMaxRaces = 100;
 // A reader asks for later blocks by itself.
 constexpr uint64_t kLocatedBytes = 256 << 20;
+
+// A block that is being written counts against a quota with its full size, so a small object gets a small one.
+uint64_t BlockSizeFor(std::optional<uint64_t> length) {
+  constexpr uint64_t kSmallBlock = 1 << 20;
+  return length && *length <= kSmallBlock ? kSmallBlock : 0;
+}
 
 Status NoSuchKey(const std::string& key) { return Refuse(Error::kNoSuchKey, "the key " + key + " does not exist"); }
 
@@ -65,12 +72,18 @@ void Destination::ImplyParents(AtomicChange* change) const {
 }
 
 Result<Record> WriteObjectFile(FileSystem& files, const std::string& path, const std::vector<PathCondition>& conditions,
-                               const ProduceContent& produce) {
+                               const Content& content, const FileStatus* replaced) {
   const std::string hidden = CopyingName(path, SecureRandom64());
-  TUSK_ASSIGN(
-      auto out,
-      files.Create(hidden, {.overwrite = true, .create_parents = false, .bytes_follow = true, .durable = true, .becomes = path}));
-  Result<Record> record = produce([&](std::string_view bytes) { return out->Write(bytes); });
+  TUSK_ASSIGN(auto out, files.Create(hidden, {.overwrite = true,
+                                              .create_parents = false,
+                                              .block_size = BlockSizeFor(content.length),
+                                              .bytes_follow = true,
+                                              .durable = true,
+                                              .becomes = path}));
+  Result<Record> record = [&]() -> Result<Record> {
+    if (replaced != nullptr) TUSK_TRY(CopyFilePermissions(files, *replaced, out->file()));
+    return content.produce([&](std::string_view bytes) { return out->Write(bytes); });
+  }();
   const Status written = record.ok() ? CloseAtomically(*out, conditions, {WriteRecord(hidden, *record)}) : record.status();
   if (written.ok()) return record;
   out.reset();
@@ -153,13 +166,13 @@ Result<Destination> Bucket::Locate(const std::string& key) const {
   return place;
 }
 
-Result<Record> Bucket::Put(const std::string& key, const WriteCondition& condition, const ProduceContent& produce) const {
-  if (key.ends_with('/')) return PutDirectory(key, condition, produce);
+Result<Record> Bucket::Put(const std::string& key, const WriteCondition& condition, const Content& content) const {
+  if (key.ends_with('/')) return PutDirectory(key, condition, content.produce);
   Result<Record> written = Record();
   bool has_begun = false;
   const ProduceContent produce_once = [&](const TakeBytes& take) {
     has_begun = true;
-    return produce(take);
+    return content.produce(take);
   };
   std::string parent;
   const Status status = RepeatAfterRaces([&]() -> Status {
@@ -169,9 +182,10 @@ Result<Record> Bucket::Put(const std::string& key, const WriteCondition& conditi
     AtomicChange parents;
     place.ImplyParents(&parents);
     if (!parents.directories.empty()) TUSK_TRY(ChangeAtomically(files_, parents));
-    written = WriteObjectFile(files_, place.path,
-                              condition.is_set() ? std::vector{place.Unchanged()} : std::vector<PathCondition>(), produce_once);
-    // Another request has removed the empty directory.
+    written =
+        WriteObjectFile(files_, place.path, condition.is_set() ? std::vector{place.Unchanged()} : std::vector<PathCondition>(),
+                        {produce_once, content.length}, place.exists() ? &place.reached.status : nullptr);
+    // Another request has removed the empty directory, or the old object.
     if (!has_begun && written.status().code() == Code::kNotFound) return FailedCondition(parent);
     return IsFailedCondition(written.status()) ? FailedPreconditions() : written.status();
   });
@@ -202,7 +216,6 @@ Result<Record> Bucket::PutDirectory(const std::string& key, const WriteCondition
 
 // A directory that still has children goes with the last of them.
 Status Bucket::DeleteDirectory(const VersionedFile& directory) const {
-  if (!IsObject(directory, RecordOf(directory))) return OkStatus();
   if (directory.status.children == 0) return RemoveEmptyDirectory(files_, directory);
   const AtomicChange change{.conditions = {HasSameRecord(directory)},
                             .attributes = {WriteRecord(directory.status.path, {.is_implied = true})}};
@@ -212,42 +225,62 @@ Status Bucket::DeleteDirectory(const VersionedFile& directory) const {
 Status Bucket::Delete(const std::string& key) const {
   const Result<std::string> path = PathOfKey(path_, key);
   if (!path.ok()) return Stat().status();
+  bool was_object = false;
   const auto remove = [&]() -> Status {
     TUSK_ASSIGN(const VersionedListing found, Look(*path));
     const FileStatus& status = found.reached.status;
     if (status.path != *path || status.is_directory != key.ends_with('/') || !status.symlink.empty()) return OkStatus();
+    was_object = IsObject(found.reached, RecordOf(found.reached));
+    if (!was_object) return OkStatus();
     return status.is_directory ? DeleteDirectory(found.reached) : files_.Delete(*path, false, Trash::kUse).status();
   };
   TUSK_TRY(RepeatAfterRaces(remove));
-  RemoveImpliedDirectories(std::string(PathParent(*path)));
+  const std::optional<std::string> emptied = RemoveImpliedDirectories(std::string(PathParent(*path)));
+  if (!emptied || !was_object) return OkStatus();
+  const Status kept = RepeatAfterRaces([&] { return KeepDirectories(*emptied); });
+  // The object is gone in any case.
+  if (!kept.ok()) VLOG(1) << *emptied << " stays listed: " << kept;
   return OkStatus();
 }
 
-Result<bool> Bucket::RemoveImpliedTree(const std::string& path) const {
+Result<bool> Bucket::RemoveImpliedTree(const std::string& path, bool includes_kept) const {
   constexpr uint32_t kFewChildren = 16;
   while (true) {
     TUSK_ASSIGN(const VersionedListing found, Look(path, {.limit = kFewChildren}));
     if (found.reached.status.path != path) return true;
-    if (!found.reached.status.is_directory || !RecordOf(found.reached).is_implied) return false;
+    const Record record = RecordOf(found.reached);
+    if (!found.reached.status.is_directory || !(includes_kept ? record.is_only_prefix() : record.is_implied)) return false;
     for (const VersionedFile& child : found.children) {
-      TUSK_ASSIGN(const bool is_removed, child.status.is_directory ? RemoveImpliedTree(child.status.path) : false);
+      TUSK_ASSIGN(const bool is_removed, child.status.is_directory ? RemoveImpliedTree(child.status.path, includes_kept) : false);
       if (!is_removed) return false;
     }
     if (!found.children.empty()) continue;
     TUSK_ASSIGN(const std::vector<std::string> attributes, files_.ListXattrs(path));
-    if (attributes.size() > 1) return false;
+    if (attributes.size() > 1 && !includes_kept) return false;
     TUSK_TRY(RemoveEmptyDirectory(files_, found.reached));
     return true;
   }
 }
 
-void Bucket::RemoveImpliedDirectories(std::string path) const {
+std::optional<std::string> Bucket::RemoveImpliedDirectories(std::string path) const {
   for (; path.size() > path_.size(); path = std::string(PathParent(path))) {
     const Result<VersionedListing> found = Look(path);
-    if (!found.ok() || found->reached.status.path != path || found->reached.status.children > 0) return;
+    if (!found.ok() || found->reached.status.path != path || found->reached.status.children > 0) return std::nullopt;
     const Result<bool> is_removed = RemoveImpliedTree(path);
-    if (!is_removed.ok() || !*is_removed) return;
+    if (!is_removed.ok() || !*is_removed) return path;
   }
+  return std::nullopt;
+}
+
+Status Bucket::KeepDirectories(std::string path) const {
+  for (; path.size() > path_.size(); path = std::string(PathParent(path))) {
+    TUSK_ASSIGN(const VersionedListing found, Look(path));
+    const VersionedFile& directory = found.reached;
+    if (directory.status.path != path || !directory.status.is_directory || !directory.xattr.empty()) continue;
+    const AtomicChange change{.conditions = {HasSameRecord(directory)}, .attributes = {WriteRecord(path, {.is_kept = true})}};
+    TUSK_TRY(ChangeAtomically(files_, change).status());
+  }
+  return OkStatus();
 }
 
 }  // namespace tusk::dfs::s3gateway

@@ -46,6 +46,11 @@ struct Destination {
 // Passes the bytes to `take`, and returns their record.
 using ProduceContent = std::function<Result<Record>(const TakeBytes& take)>;
 
+struct Content {
+  ProduceContent produce;
+  std::optional<uint64_t> length{};
+};
+
 // These are the children that a lookup returns.
 struct Children {
   uint32_t limit = 0;
@@ -69,19 +74,22 @@ class Bucket {
   // Refuses a key that a file, a directory or a symlink is in the way of.
   Result<Destination> Locate(const std::string& key) const;
 
-  Result<Record> Put(const std::string& key, const WriteCondition& condition, const ProduceContent& produce) const;
+  // The object gets the group, mode and ACL of the one that it replaces.
+  Result<Record> Put(const std::string& key, const WriteCondition& condition, const Content& content) const;
   // It is no error if there is no such object.
   Status Delete(const std::string& key) const;
-  // Removes the implied directories at and above the path that are empty. What it cannot remove stays, and is not listed.
-  void RemoveImpliedDirectories(std::string path) const;
   // Returns false unless the directory and all below it were implied, had no files, and are now removed.
-  Result<bool> RemoveImpliedTree(const std::string& path) const;
+  Result<bool> RemoveImpliedTree(const std::string& path, bool includes_kept = false) const;
 
  private:
   Result<VersionedListing> Ask(const VersionQuery& query) const;
   Status LearnLength(VersionedFile* file) const;
   Result<Record> PutDirectory(const std::string& key, const WriteCondition& condition, const ProduceContent& produce) const;
   Status DeleteDirectory(const VersionedFile& directory) const;
+  // Removes the implied directories at and above the path that are empty. Returns the first one that stays although it is empty.
+  std::optional<std::string> RemoveImpliedDirectories(std::string path) const;
+  // As in S3, a prefix ends with its last key. Directories of other clients are not removed, but no longer listed by themselves.
+  Status KeepDirectories(std::string path) const;
 
   FileSystem& files_;
   const std::string name_, path_;
@@ -90,7 +98,7 @@ class Bucket {
 // Writes a hidden file beside `path`, which takes that path if the conditions hold. kNotFound before `produce` is called: the
 // directory is missing.
 Result<Record> WriteObjectFile(FileSystem& files, const std::string& path, const std::vector<PathCondition>& conditions,
-                               const ProduceContent& produce);
+                               const Content& content, const FileStatus* replaced = nullptr);
 
 // Returns the condition that this very file or directory still has this record.
 PathCondition HasSameRecord(const VersionedFile& file);

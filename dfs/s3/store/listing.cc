@@ -74,9 +74,9 @@ class KeyWalk {
     const Record record = RecordOf(file);
     AddIfObject(key, file, record);
     if (!file.status.is_directory || file.status.children == 0 || is_full() || HasPassed(key)) return OkStatus();
-    // An implied directory may have nothing but an unfinished upload.
+    // An implied directory may have nothing but an unfinished upload, or directories that are kept.
     const std::string group = CommonPrefixOf(query_, key);
-    if (group.empty() || record.is_implied) return WalkDirectory(file.status.path, key, "");
+    if (group.empty() || record.is_only_prefix()) return WalkDirectory(file.status.path, key, "");
     AddCommonPrefix(group);
     return OkStatus();
   }

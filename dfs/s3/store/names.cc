@@ -59,7 +59,8 @@ bool IsBucketName(std::string_view name) {
   constexpr std::string_view kAllowed = "abcdefghijklmnopqrstuvwxyz0123456789.-";
   const bool is_address = name.find_first_not_of("0123456789.") == name.npos && std::ranges::count(name, '.') == 3;
   return name.size() >= 3 && name.size() <= 63 && name.find_first_not_of(kAllowed) == name.npos &&
-         text::Trim(name, ".-").size() == name.size() && name.find("..") == name.npos && !is_address;
+         text::Trim(name, ".-").size() == name.size() && name.find("..") == name.npos && name.find(".-") == name.npos &&
+         name.find("-.") == name.npos && !is_address;
 }
 
 Status NoSuchBucket(const std::string& bucket) {

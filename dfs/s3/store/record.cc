@@ -47,6 +47,7 @@ void SetRecordField(std::string_view name, std::string_view value, bool is_curre
   if (name == "parts") record->parts = value;
   if (name == "key") record->key = http::PercentDecode(value, false).value_or("");
   if (name == "implied") record->is_implied = true;
+  if (name == "kept") record->is_kept = true;
 }
 
 }  // namespace
@@ -91,7 +92,8 @@ std::string EncodeRecord(const Record& record) {
       {"upload", record.upload},
       {"parts", record.parts},
       {"key", http::PercentEncode(record.key, "/")},
-      {"implied", record.is_implied ? "1" : ""}};
+      {"implied", record.is_implied ? "1" : ""},
+      {"kept", record.is_kept ? "1" : ""}};
   for (const auto& [name, value] : own_fields) {
     if (!value.empty()) add(name, value);
   }
@@ -114,14 +116,15 @@ Record RecordOf(const VersionedFile& file) {
       if (space == std::string_view::npos) continue;
       const std::string_view name = lines[i].substr(0, space);
       // Somebody who changes the permissions or the quota of an implied directory wants to keep it.
-      SetRecordField(name, lines[i].substr(space + 1), is_unchanged || (status.is_directory && name != "implied"), &record);
+      SetRecordField(name == "implied" && !is_unchanged ? "kept" : name, lines[i].substr(space + 1),
+                     is_unchanged || status.is_directory, &record);
     }
   }
   if (record.etag.empty() && !status.is_directory) {
     const std::string identity = std::to_string(status.inode.value()) + " " + std::to_string(status.length) + " " + file.version;
     record.etag = text::ToHex(Digest::Of(Algorithm::kMd5, identity)) + "-0";
   }
-  if (record.etag.empty() && status.children == 0 && !record.is_implied) record.etag = kEtagOfNothing;
+  if (record.etag.empty() && status.children == 0 && !record.is_only_prefix()) record.etag = kEtagOfNothing;
   return record;
 }
 

@@ -34,8 +34,12 @@ struct Record {
   std::string upload{}, parts{};
   // The key for which an upload in progress is.
   std::string key{};
-  // The directory was made only because an object lies in it.
+  // The directory was made only because an object lies in it, and nobody has changed it.
   bool is_implied = false;
+  // The directory is no object, even if it is empty, but it is not removed either.
+  bool is_kept = false;
+
+  bool is_only_prefix() const { return is_implied || is_kept; }
 };
 
 // Returns the headers of a request that an object keeps. MetadataTooLarge, InvalidArgument.
@@ -48,7 +52,7 @@ AttributeChange WriteRecord(const std::string& path, const Record& record);
 // A file without a valid ETag gets one that follows from its identity and version. It ends with -0, so that nobody takes it for an MD5.
 Record RecordOf(const VersionedFile& file);
 
-// A directory is an object of no bytes if its key was put, or if it is empty and no object has implied it.
+// A directory is an object of no bytes if its key was put, or if it is empty and neither implied nor kept.
 bool IsObject(const VersionedFile& file, const Record& record);
 
 std::string EncodePartSizes(const std::vector<uint64_t>& sizes);

@@ -8,6 +8,7 @@
 #include "common/base/random.h"
 #include "common/base/try.h"
 #include "common/text/hex.h"
+#include "dfs/client/directory_attributes.h"
 #include "dfs/protocol/path.h"
 #include "dfs/s3/store/names.h"
 #include "dfs/s3/wire/errors.h"
@@ -158,7 +159,7 @@ Result<StoredParts> Uploads::PartsOf(const Upload& upload) const {
 
 Result<Record> Uploads::PutPart(const Upload& upload, uint64_t number, const ProduceContent& produce) const {
   const std::string path = JoinDfsPath(upload.directory.status.path, std::to_string(number));
-  Result<Record> part = WriteObjectFile(bucket_.files(), path, {HasSameRecord(upload.directory)}, produce);
+  Result<Record> part = WriteObjectFile(bucket_.files(), path, {HasSameRecord(upload.directory)}, {produce});
   if (IsFailedCondition(part.status()) || part.status().code() == Code::kNotFound) return NoSuchUpload();
   return part;
 }
@@ -179,8 +180,12 @@ Result<Record> Uploads::CompleteOnce(const S3Request& request, const std::vector
   }
   change.attributes.push_back(WriteRecord(change.joined[0], object));
   change.attributes.push_back(RemoveRecord(upload->directory.status.path));
-  if (place.exists()) change.removals.push_back(place.path);
-  change.renames.push_back({.from = change.joined[0], .to = place.path, .inherits = true});
+  if (place.exists()) {
+    const Status copied = CopyFilePermissions(bucket_.files(), place.reached.status, stored.at(listed[0].number).status);
+    TUSK_TRY(copied.code() == Code::kNotFound ? FailedCondition(place.path) : copied);
+    change.removals.push_back(place.path);
+  }
+  change.renames.push_back({.from = change.joined[0], .to = place.path, .inherits = !place.exists()});
   TUSK_TRY(ChangeAtomically(bucket_.files(), change));
   return object;
 }

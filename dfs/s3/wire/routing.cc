@@ -31,7 +31,7 @@ constexpr std::string_view kPutHeaders =
     "if-match if-none-match x-amz-meta-* x-amz-acl x-amz-storage-class x-amz-checksum-algorithm";
 constexpr std::string_view kCopyHeaders =
     "if-match if-none-match x-amz-meta-* x-amz-acl x-amz-storage-class x-amz-checksum-algorithm x-amz-copy-source-if-* "
-    "x-amz-metadata-directive x-amz-tagging-directive";
+    "x-amz-metadata-directive x-amz-tagging-directive x-amz-object-annotation-directive";
 constexpr std::string_view kListHeaders = "x-amz-optional-object-attributes";
 // These ask for nothing, or for what the gateway does anyway. With x-amz-te, Java's SDK offers to take an MD5 after the body.
 constexpr std::string_view kCommonHeaders =
@@ -112,6 +112,7 @@ constexpr std::pair<std::string_view, std::string_view> kAllowedValues[] = {
     {"x-amz-bucket-object-lock-enabled", "false False"},
     {"x-amz-metadata-directive", "COPY REPLACE"},
     {"x-amz-tagging-directive", "COPY REPLACE"},
+    {"x-amz-object-annotation-directive", "COPY EXCLUDE"},
     {"x-amz-checksum-type", "COMPOSITE FULL_OBJECT"},
     {"x-amz-optional-object-attributes", "RestoreStatus"}};
 
@@ -150,8 +151,9 @@ Result<Route> RouteOf(const S3Request& request) {
     return Unsupported(request.query.empty() ? "uploads from forms" : "POST with ?" + request.query.begin()->first);
   }
   for (const auto& [name, value] : request.query) {
-    // SDKs repeat the call's name in x-id.
-    if (name != "x-id" && name != rule->selector && !IsInList(rule->parameters, name))
+    // Parameters such as x-id are the client's own, and only meant for logs.
+    const bool is_for_logs = name.starts_with("x-") && !name.starts_with("x-amz-");
+    if (!is_for_logs && name != rule->selector && !IsInList(rule->parameters, name))
       return Unsupported(request.method + " with ?" + name);
   }
   for (const auto& [name, value] : request.headers) TUSK_TRY(CheckRoutedHeader(*rule, name, value));

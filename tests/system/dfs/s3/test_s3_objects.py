@@ -314,7 +314,7 @@ def test_only_directories_that_a_put_has_implied_go_with_their_last_object(clust
         s3.put_object(Bucket=bucket, Key=key)
     cluster.tusk("dfs", "-chmod", "700", f"/buckets/{bucket}/private")
     s3.delete_objects(Bucket=bucket, Delete={"Objects": [{"Key": key} for key in list_keys(s3, bucket)]})
-    assert (names_in(cluster, bucket), list_keys(s3, bucket)) == (["made", "private"], ["made/", "private/"])
+    assert (names_in(cluster, bucket), list_keys(s3, bucket)) == (["made", "private"], [])
 
 
 @pytest.mark.ci
@@ -381,3 +381,29 @@ def test_an_object_without_a_sound_replica_is_an_error(start_cluster):
                 replica.write(b"U")
     with refused("ServiceUnavailable"):
         s3.get_object(Bucket="damaged", Key="key")
+
+
+def test_deleting_the_keys_of_another_clients_tree_leaves_none_and_keeps_its_directories(cluster, s3, bucket):
+    cluster.tusk("dfs", "-mkdir", "-p", f"/buckets/{bucket}/t/y=1/m=1", f"/buckets/{bucket}/t/y=1/empty")
+    cluster.tusk("dfs", "-touchz", f"/buckets/{bucket}/t/y=1/m=1/part", f"/buckets/{bucket}/t/_SUCCESS")
+    s3.put_object(Bucket=bucket, Key="private/x")
+    cluster.tusk("dfs", "-chmod", "700", f"/buckets/{bucket}/private")
+    for key in [*list_keys(s3, bucket), "private/"]:
+        s3.delete_object(Bucket=bucket, Key=key)
+    assert list_keys(s3, bucket) == list_keys(s3, bucket, Delimiter="/") == []
+    assert cluster.tusk("dfs", "-stat", "%a", f"/buckets/{bucket}/private", f"/buckets/{bucket}/t/y=1/m=1").split() == ["700", "755"]
+    s3.delete_bucket(Bucket=bucket)
+
+
+def test_small_objects_need_little_of_a_quota(cluster, s3, bucket):
+    cluster.tusk("dfsadmin", "-setSpaceQuota", "4m", f"/buckets/{bucket}")
+    s3.put_object(Bucket=bucket, Key="small", Body=b"1")
+    s3.meta.events.register("before-sign.s3.CopyObject", add_annotation_directive)
+    s3.copy_object(Bucket=bucket, Key="copy", CopySource=f"{bucket}/small")
+    s3.meta.events.unregister("before-sign.s3.CopyObject", add_annotation_directive)
+    assert read_object(s3, bucket, "copy") == b"1"
+
+
+def add_annotation_directive(request, **_):
+    """Version 2 of AWS's command sends this."""
+    request.headers["x-amz-object-annotation-directive"] = "EXCLUDE"

@@ -107,3 +107,27 @@ def test_no_log_or_page_shows_a_secret_key_or_signature(cluster):
     for secret in keys_of(cluster, "fay")[1], url.split("Signature=")[1]:
         assert secret not in metrics + reply.decode()
         cluster.expect("grep", "-rlF", secret, cluster.directory / "logs", cluster.directory / "data/namenode/audit.log", code=1)
+
+
+def test_an_overwrite_keeps_the_permissions(cluster):
+    ann, bob = s3_client(cluster, "ann"), s3_client(cluster, "bob")
+    ann.create_bucket(Bucket="modes")
+    cluster.tusk("dfs", "-chmod", "755", "/buckets/modes", user="ann")
+    place, path = {"Bucket": "modes", "Key": "team/private"}, "/buckets/modes/team/private"
+    ann.put_object(Bucket="modes", Key="team/other")
+    # Ann is no member of this group.
+    cluster.tusk("dfs", "-chgrp", "strangers", "/buckets/modes/team")
+    ann.put_object(**place, Body=b"1")
+    cluster.tusk("dfs", "-setfacl", "--set", "user::rw-,user:carl:r--,group::r--,other::---", path, user="ann")
+    before = cluster.tusk("dfs", "-getfacl", path)
+
+    def upload():
+        begun = place | {"UploadId": ann.create_multipart_upload(**place)["UploadId"]}
+        ann.complete_multipart_upload(**begun, MultipartUpload={"Parts": [{"PartNumber": 1, "ETag": ann.upload_part(**begun, PartNumber=1, Body=b"3")["ETag"]}]})
+
+    for overwrite in lambda: ann.put_object(**place, Body=b"2"), upload, lambda: ann.copy_object(**place, CopySource=place, MetadataDirective="REPLACE"):
+        overwrite()
+        assert cluster.tusk("dfs", "-getfacl", path) == before
+        with refused("AccessDenied"):
+            read_object(bob, "modes", "team/private")
+    assert read_object(ann, "modes", "team/private") == b"3"

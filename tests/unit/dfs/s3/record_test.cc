@@ -55,7 +55,8 @@ TEST(S3Records, OfADirectoryMakeItAnObjectOnlyIfItWasPutOrIsEmpty) {
   EXPECT_TRUE(is_object({}, 0));
   EXPECT_FALSE(is_object({}, 1));
   EXPECT_FALSE(is_object({.is_implied = true}, 0));
-  EXPECT_TRUE(is_object({.is_implied = true}, 0, "changed"));
+  EXPECT_FALSE(is_object({.is_implied = true}, 0, "changed"));
+  EXPECT_FALSE(is_object({.is_kept = true}, 0));
 }
 
 TEST(S3Parts, AreFoundByTheirNumbers) {
