@@ -287,6 +287,10 @@ std::vector<std::string> Seeds() {
                 edit.getRenameAll().initAttributes(1)[0]);
   });
   Add(&job, [](edit::Edit::Builder edit) {
+    edit.initSetReplication().setPath(Data("/second"));
+    edit.getSetReplication().setReplication(3);
+  });
+  Add(&job, [](edit::Edit::Builder edit) {
     auto change = edit.initRenameAll();
     change.setDirectories({Data("/made"), Data("/made/empty")});
     change.setJoined({Data("/first"), Data("/second")});
