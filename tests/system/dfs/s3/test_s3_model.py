@@ -27,6 +27,7 @@ class Model:
         self.objects = {}
         # The hidden file of a killed put keeps its directories until its lease ends.
         self.killed_keys = set()
+        self.last_step = ""
 
     def key(self):
         if self.objects and self.rng.random() < 0.5:
@@ -90,7 +91,7 @@ class Model:
         expected = {prefix + ("".join(rest.partition(delimiter)[:2]) if delimiter else rest) for rest in rests}
         assert list_keys(s3, BUCKET, Prefix=prefix, Delimiter=delimiter, MaxKeys=1) == sorted(expected, key=str.encode), (prefix, delimiter)
         listed = s3.list_objects_v2(Bucket=BUCKET).get("Contents", [])
-        assert [(entry["Key"], entry["Size"]) for entry in listed] == [(other, len(self.objects[other])) for other in sorted(self.objects, key=str.encode)]
+        assert [(entry["Key"], entry["Size"]) for entry in listed] == [(other, len(self.objects[other])) for other in sorted(self.objects, key=str.encode)], self.last_step
         assert all("-" in entry["ETag"] or entry["ETag"][1:-1] == hashlib.md5(self.objects[entry["Key"]]).hexdigest() for entry in listed if entry["Key"] == key)
         assert self.stored(key) == self.objects.get(key), key
 
@@ -120,14 +121,17 @@ def test_random_calls_agree_with_a_dictionary(cluster, rng):
             killer.start()
             found = error_of(call)
             killer.join()
+            model.last_step = f"step {number}: {step.__name__} {key} {found}"
             if is_killed:
                 doomed.start()
             if found == "lost" and is_killed:
                 lost += 1
                 model.killed_keys.add(key)
+                # The call may still wait for the NameNode's disk. It has ended when a later change has.
+                cluster.tusk("dfs", "-touchz", f"/after-{number}")
                 found = "" if not expected and model.stored(key) == after.get(key) else "lost"
             elif not (found == "InvalidRequest" and model.is_blocked(key, model.killed_keys)):
-                assert found == expected, f"step {number}: {step.__name__} {key}"
+                assert found == expected, model.last_step
             model.objects = model.objects if found else after
             if rng.random() < 0.15:
                 model.use_shell()

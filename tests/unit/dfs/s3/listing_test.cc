@@ -116,6 +116,20 @@ TEST(S3Listing, GivesWhatASortedSetDoes) {
   }
 }
 
+TEST(S3Listing, MissesNoKeyAmongSimilarNamesAndUnfinishedUploads) {
+  static const std::vector<std::string> names = {"a", "a-b", "a:", "é", "a.b", "a0"};
+  Random random(TestSeed());
+  for (int round = 0; round < 1000; ++round) {
+    ListedTree tree(static_cast<uint32_t>(1 + random.Below(4)));
+    for (size_t left = random.Below(40); left > 0; --left) {
+      std::string key = names[random.Below(names.size())];
+      for (size_t depth = random.Below(3); depth > 0; --depth) key += "/" + names[random.Below(names.size())];
+      tree.Put(key, !random.OneIn(3));
+    }
+    ASSERT_EQ(tree.List({}), ExpectedNames(tree.keys, {})) << "round " << round;
+  }
+}
+
 TEST(S3Listing, NeedsFewRequestsForAPageOfALargeDirectory) {
   for (const char* middle : {"-x.parquet", ":00:00.json"}) {
     ListedTree tree(1000);
