@@ -144,6 +144,11 @@ Result<CallResult> UndeclaredCall(Scope& scope, const Call& call) {
     TUSK_ASSIGN(Value value, Coerce(scope, call.arguments[0], *type, CastContext::kExplicit));
     return CallResult{std::move(value)};
   }
+  // The engine counts the true values.
+  const bool sums_booleans =
+      call.name.name == "sum" && call.arguments.size() == 1 && call.arguments[0].type.Is(types::oid::kBool);
+  if (sums_booleans && !scope.analysis.has_loose_types)
+    return Fail(scope, sqlstate::kUndefinedFunction, "function sum(boolean) does not exist", location, kLooseTypesHint);
   Result<Value> value = CallEngine(scope, call);
   if (value.ok()) return CallResult{std::move(*value)};
   const SqlError error = FromStatus(value.status());
