@@ -42,8 +42,10 @@ class Scenario:
     def replay(self, clients: Sequence[Client], steps: Sequence[Step]) -> Iterator[tuple[Step, Answer]]:
         for client in clients:
             prepare(client, "ROLLBACK; SET search_path = changes; RESET default_transaction_isolation")
+        # PostgreSQL's autovacuum may hold a lock for a moment. Only the steps themselves must not wait.
+        prepare(clients[0], "SET lock_timeout = '20s'")
         reset_schema(clients[0], "changes")
-        for sql in self.setup:
+        for sql in (*self.setup, "SET lock_timeout = '10ms'"):
             prepare(clients[0], sql)
         return ((step, clients[step.session].ask(step.sql)) for step in steps)
 
