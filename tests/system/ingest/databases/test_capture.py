@@ -193,7 +193,9 @@ class Subscriptions(CaptureCase):
         self.tusk(f"ALTER SUBSCRIPTION {self.name} ENABLE")
         self.catch_up()
         self.assertEqual(self.tusk("TABLE t ORDER BY id"), [(1, None), (2, None), (3, "x")])
-        self.source("ALTER TABLE t DROP note; INSERT INTO t VALUES (4); DROP TABLE replaced; CREATE TABLE replaced (id int PRIMARY KEY)")
+        # PostgreSQL can send a commit before its catalog shows it. The row would then still go into the archive, with a NULL.
+        self.source("ALTER TABLE t DROP note")
+        self.source("INSERT INTO t VALUES (4); DROP TABLE replaced; CREATE TABLE replaced (id int PRIMARY KEY)")
         for table in "t", "replaced":
             self.assertIn("is an archive", self.await_stop(table))
         self.tusk("ALTER TABLE t RENAME TO kept")
