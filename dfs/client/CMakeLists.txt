@@ -27,6 +27,7 @@ tusk_library(dfs_client
     read_plan.cc
     read_set.cc
     recovery_plan.cc
+    remote_erasure_policy.cc
     remote_file_system.cc
     remote_snapshots.cc
     request_ids.cc

@@ -43,6 +43,28 @@ NodeReport NodeFromWire(wire::ClusterReportReply::Node::Reader from) {
   return node;
 }
 
+ErasureReport ErasureFromWire(wire::ClusterReportReply::Erasure::Reader from) {
+  return {.policies = from.getPolicies(),
+          .stripes = from.getStripes(),
+          .data_bytes = from.getDataBytes(),
+          .parity_bytes = from.getParityBytes(),
+          .deleted_bytes = from.getDeletedBytes(),
+          .replicated_bytes = from.getReplicatedBytes(),
+          .encoding = from.getEncoding(),
+          .dissolving = from.getDissolving(),
+          .degraded = from.getDegraded(),
+          .lost = from.getLost(),
+          .margin = from.getMargin(),
+          .waiting_bytes = from.getWaitingBytes(),
+          .obstacle = from.getObstacle().cStr()};
+}
+
+BlockReport::Member MemberFromWire(wire::FindBlockReply::Member::Reader from) {
+  BlockReport::Member member{dfs::FromWire(from.getBlock()), from.getDeleted(), {}};
+  for (const auto node : from.getHolders()) member.holders.push_back(dfs::FromWire(node));
+  return member;
+}
+
 ClusterReport ReportFromWire(wire::ClusterReportReply::Reader from) {
   ClusterReport report;
   for (const auto& node : from.getNodes()) report.nodes.push_back(NodeFromWire(node));
@@ -60,6 +82,7 @@ ClusterReport ReportFromWire(wire::ClusterReportReply::Reader from) {
   report.safe_mode = from.getSafeMode();
   report.safe_mode_reason = from.getSafeModeReason().cStr();
   report.epoch = from.getEpoch();
+  report.erasure = ErasureFromWire(from.getErasure());
   return report;
 }
 
@@ -240,6 +263,8 @@ class RemoteAdmin final : public Admin {
           for (const auto replica : reply.getReplicas()) {
             report.replicas.push_back({dfs::FromWire(replica.getNode()), StateFromWire(replica.getState())});
           }
+          report.stripe = dfs::FromWire(reply.getStripe());
+          for (const auto member : reply.getMembers()) report.members.push_back(MemberFromWire(member));
           return report;
         });
   }

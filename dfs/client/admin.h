@@ -47,6 +47,7 @@ struct ClusterReport {
   bool safe_mode = false;
   std::string safe_mode_reason;
   uint64_t epoch = 0;
+  ErasureReport erasure{};
 };
 
 struct SafeModeState {
@@ -97,6 +98,14 @@ struct BlockReport {
   uint16_t replication = 0;
   bool under_construction = false;
   std::vector<Replica> replicas;
+  struct Member {
+    Block block;
+    bool is_deleted = false;
+    std::vector<DataNodeInfo> holders;  // live nodes with a good replica
+  };
+  // For parity and deleted members, `path` is that of another member of the stripe.
+  StripeStatus stripe{};
+  std::vector<Member> members{};  // of the stripe, the parity blocks last
 };
 
 struct RefreshedNodes {  // of those the NameNode knows

@@ -6,6 +6,7 @@
 #include "common/base/try.h"
 #include "common/net/message_stream.h"
 #include "common/storage/crc32c.h"
+#include "dfs/client/client_context.h"
 #include "dfs/protocol/convert.h"
 #include "dfs/protocol/data_transfer.capnp.h"
 #include "dfs/protocol/md5_checksum.h"
@@ -15,20 +16,15 @@ namespace {
 
 constexpr uint32_t kHdfsBytesPerCrc = 512;  // dfs.bytes-per-checksum of HDFS unless changed
 
-struct BlockSums {
-  uint32_t crc32c = 0;
-  Md5Sum md5{};
-};
-
-Result<BlockSums> Ask(DataConnections& connections, const DataNodeInfo& node, const LocatedBlock& located, bool md5,
-                      bool only_new, bool* stale) {
+Result<BlockSums> Ask(DataConnections& connections, const DataNodeInfo& node, const Block& block, const std::string& token,
+                      bool md5, bool only_new, bool* stale) {
   TUSK_ASSIGN(DataConnections::Lease lease, connections.Take(node, only_new));
   *stale = lease.reused;
   capnp::MallocMessageBuilder message;
   auto envelope = message.initRoot<wire::DataRequest>();
-  envelope.setToken(AsData(located.token));
+  envelope.setToken(AsData(token));
   auto request = envelope.initChecksum();
-  ToWire(located.block, request.initBlock());
+  ToWire(block, request.initBlock());
   request.setMd5(md5);
   request.setMd5ChunkBytes(kHdfsBytesPerCrc);
   TUSK_TRY(net::WriteMessage(lease.socket, message));
@@ -37,11 +33,11 @@ Result<BlockSums> Ask(DataConnections& connections, const DataNodeInfo& node, co
   try {
     const auto reply = received.As<wire::DataReply>();
     if (reply.getCode() != 0) return Status(static_cast<Code>(reply.getCode()), std::string(reply.getMessage().cStr()));
-    if (reply.getBlockLength() != located.block.length) {
-      return IoError("the replica has " + std::to_string(reply.getBlockLength()) + " bytes; " +
-                     std::to_string(located.block.length) + " are expected");
+    if (reply.getBlockLength() != block.length) {
+      return IoError("the replica has " + std::to_string(reply.getBlockLength()) + " bytes; " + std::to_string(block.length) +
+                     " are expected");
     }
-    BlockSums sums{.crc32c = reply.getCrc32c()};
+    BlockSums sums{reply.getCrc32c(), reply.getChunkBytes(), Generation(reply.getGeneration())};
     const auto sum = reply.getMd5();
     if (md5 && sum.size() != sums.md5.size()) return IoError("the reply carries no MD5");
     if (md5) std::memcpy(sums.md5.data(), sum.begin(), sum.size());
@@ -54,17 +50,25 @@ Result<BlockSums> Ask(DataConnections& connections, const DataNodeInfo& node, co
 
 Result<BlockSums> OfBlock(DataConnections& connections, const LocatedBlock& located, bool md5) {
   Status last = Unavailable("no DataNode that holds it is alive");
-  for (const DataNodeInfo& node : located.locations) {
-    bool stale = false;
-    auto sums = Ask(connections, node, located, md5, /*only_new=*/false, &stale);
-    if (!sums.ok() && stale) sums = Ask(connections, node, located, md5, /*only_new=*/true, &stale);
-    if (sums.ok()) return sums;
-    last = sums.status();
+  for (const auto* nodes : {&located.locations, &located.decoders}) {
+    for (const DataNodeInfo& node : *nodes) {
+      auto sums = AskBlockSums(connections, node, located.block, located.token, md5);
+      if (sums.ok()) return sums;
+      last = sums.status();
+    }
   }
   return last.WithContext("no replica of block " + std::to_string(located.block.id.value()) + " gives a checksum");
 }
 
 }  // namespace
+
+Result<BlockSums> AskBlockSums(DataConnections& connections, const DataNodeInfo& node, const Block& block,
+                               const std::string& token, bool md5) {
+  bool stale = false;
+  auto sums = Ask(connections, node, block, token, md5, /*only_new=*/false, &stale);
+  if (!sums.ok() && stale) return Ask(connections, node, block, token, md5, /*only_new=*/true, &stale);
+  return sums;
+}
 
 Result<FileChecksum> ComputeChecksum(ClientContext& context, const LocatedFile& file, ChecksumKind kind) {
   FileChecksum checksum;

@@ -78,6 +78,7 @@ Status BlockReader::ReadReply() {
     const auto reply = received.As<wire::DataReply>();
     if (reply.getCode() != 0) return Status(static_cast<Code>(reply.getCode()), std::string(reply.getMessage().cStr()));
     chunk_bytes_ = reply.getChunkBytes();
+    generation_ = Generation(reply.getGeneration());
     arriving_ = reply.getFirstOffset();
     block_length_ = reply.getBlockLength();
   } catch (const std::exception& e) {

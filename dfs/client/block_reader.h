@@ -40,7 +40,8 @@ class BlockReader final : public BlockSource {
                                                     const BlockRange& range, const std::string& client);
   ~BlockReader() override;  // gives the connection back if the range was read to its end
 
-  Status Await();  // once, before the first Read
+  Status Await();                                        // once, before the first Read
+  Generation generation() const { return generation_; }  // of the replica, after Await; it may be later than the one asked for
   void SetWatch(Watch watch) { watch_ = std::move(watch); }
   Result<size_t> Read(std::span<std::byte> out) override;
   // Reads what is left of the answer, so that the connection can serve again. A failure costs only that.
@@ -67,6 +68,7 @@ class BlockReader final : public BlockSource {
   net::Socket socket_;
   bool reused_ = false;  // the connection may have been closed meanwhile
   uint32_t chunk_bytes_ = 0;
+  Generation generation_;
   uint64_t block_length_ = 0;  // of the replica
   uint64_t arriving_ = 0;      // the next byte in the socket, in the block
   uint32_t payload_left_ = 0;  // of the current packet, in the socket

@@ -10,7 +10,7 @@
 
 namespace tusk::dfs {
 
-// Gives the caller's empty directory `copy` the group, mode, ACL and storage policy of `original`, so that what is created in
+// Gives the caller's empty directory `copy` the group, mode, ACL and policies of `original`, so that what is created in
 // either gets the same attributes. The owner, quotas and extended attributes are not copied.
 Status CopyDirectoryAttributes(FileSystem& fs, const std::string& original, const std::string& copy);
 

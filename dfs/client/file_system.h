@@ -341,6 +341,15 @@ class FileSystem {  // as many functions as HDFS has operations
                                   const std::vector<std::string>& /*markers*/, const std::string& /*delete_tree*/) {
     return Status(Code::kUnimplemented, "this file system cannot publish with another umask than its own");
   }
+  // Sets a directory's own erasure coding policy, or without a code removes it. What is below the directory follows in the
+  // background. kFailedPrecondition: there is none to remove.
+  virtual Status SetErasurePolicy(const std::string& /*path*/, std::optional<ErasureCode> /*code*/) {
+    return Status(Code::kUnimplemented, "this file system has no erasure coding");
+  }
+  // Returns the policy that applies to a file or directory, whether or not its blocks are encoded yet.
+  virtual Result<ErasurePolicy> GetErasurePolicy(const std::string& /*path*/) {
+    return Status(Code::kUnimplemented, "this file system has no erasure coding");
+  }
 };
 
 // Whole small files: configuration, reports, binaries.

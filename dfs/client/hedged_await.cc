@@ -66,7 +66,9 @@ std::unique_ptr<BlockReader> AwaitHedged(HedgePolicy& policy, std::chrono::milli
   if (threshold > Duration::zero()) {
     const std::array<int, 1> fd{request.first->fd()};
     bool silent = !FirstReadable(fd, threshold);
-    if (silent && !policy.TakeExtra()) silent = !FirstReadable(fd, std::min<Duration>(policy.patience(), timeout) - threshold);
+    if (silent && (request.is_second_costly || !policy.TakeExtra())) {
+      silent = !FirstReadable(fd, std::min<Duration>(policy.patience(), timeout) - threshold);
+    }
     if (silent && request.start_second) {
       if (auto second = request.start_second()) {
         return Race(policy, timeout, std::move(request.first), std::move(second), request.failed);

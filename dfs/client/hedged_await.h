@@ -20,6 +20,8 @@ struct HedgedRequest {
   bool fresh = true;                                              // started just now: the time to its answer tells something
   std::function<std::unique_ptr<BlockReader>()> start_second;     // null: there is no other replica
   std::function<void(const BlockReader&, const Status&)> failed;  // of each that failed
+  // The second node would have to decode the block, so it is only asked when the first seems to hang.
+  bool is_second_costly = false;
 };
 
 // Null: none answered; each was told to `failed`.

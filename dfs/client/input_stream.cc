@@ -232,7 +232,7 @@ Status DfsInputStream::OpenSource(Cursor& cursor, uint64_t wanted) {
 }
 
 bool DfsInputStream::OpenLocally(Cursor& cursor, const ReadPlan::Choice& choice, const BlockRange& range) {
-  if (cursor.not_locally == range.block.id || cursor.next) return false;
+  if (cursor.not_locally == range.block.id || cursor.next || choice.decodes) return false;
   auto replica = context_->local_replicas().Find(choice.node, range);
   if (!replica) return false;
   cursor.source = std::make_unique<LocalBlockReader>(std::move(replica), choice.node, range);
@@ -255,6 +255,7 @@ std::unique_ptr<BlockReader> DfsInputStream::OpenRemotely(Cursor& cursor, const 
   }
   Watch(cursor, *request.first);
   const BlockReader& first = *request.first;
+  request.is_second_costly = !choice.block.decoders.empty();
   request.start_second = [&] { return AskAnother(cursor, first, cursor.position, range.length); };
   request.failed = [&](const BlockReader& reader, const Status& status) {
     NoteFailure(cursor, range.block, reader.node(), status);
@@ -295,6 +296,9 @@ void DfsInputStream::Watch(Cursor& cursor, BlockReader& reader) {
 bool DfsInputStream::OnStall(Cursor& cursor, BlockReader& stalled) {
   if (stalled.position() == stalled.end()) return true;  // nothing is missing but the last packet's end
   if (cursor.source.get() != &stalled || !context_->hedging().TakeExtra()) return true;
+  if (const auto next = Choose(cursor.position, stalled.node().id); next && next->decodes) {
+    if (FirstReadable(std::array{stalled.fd()}, context_->hedging().patience())) return true;
+  }
   auto other = AskAnother(cursor, stalled, cursor.position, stalled.end() - stalled.position());
   if (!other) return true;
   const std::array<int, 2> fds{stalled.fd(), other->fd()};

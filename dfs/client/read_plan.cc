@@ -32,8 +32,13 @@ std::optional<ReadPlan::Choice> ReadPlan::Choose(uint64_t offset, const std::fun
     if (!avoid || !avoid(node.id)) return Choice{*block, node};
     if (avoided == nullptr) avoided = &node;
   }
-  if (avoided == nullptr && damaged == nullptr) return std::nullopt;
-  return Choice{*block, avoided != nullptr ? *avoided : *damaged};
+  if (avoided != nullptr) return Choice{*block, *avoided};
+  for (const DataNodeInfo& node : block->decoders) {
+    const bool was_bad = bad_.contains({block->block.id.value(), block->block.generation.value(), node.id.value()});
+    if (node.id != except && !unreachable_.contains(node.id.value()) && !was_bad) return Choice{*block, node, true};
+  }
+  if (damaged == nullptr) return std::nullopt;
+  return Choice{*block, *damaged};
 }
 
 void ReadPlan::MarkBad(const Block& block, DataNodeId node, uint64_t offset) {

@@ -1,7 +1,8 @@
 // Which replica a reader asks next: the NameNode's order, without those that failed.
 //
 // A node that cannot be reached is left out until fresh locations are learnt; a replica whose bytes were wrong is left out for
-// good at that offset, and is the last choice at others (a later generation of the block is another replica). Thread: one at a time.
+// good at that offset, and is the last choice at others (a later generation of the block is another replica). Decoding costs several
+// reads, so the decoders of an encoded block come after all its intact replicas. Thread: one at a time.
 #pragma once
 
 #include <cstdint>
@@ -21,6 +22,7 @@ class ReadPlan {
   struct Choice {
     LocatedBlock block;
     DataNodeInfo node;
+    bool decodes = false;  // the node has no replica
   };
 
   // Replaces what was known of the same blocks, and gives unreachable nodes another chance.

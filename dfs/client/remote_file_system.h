@@ -64,6 +64,8 @@ class RemoteFileSystem final : public FileSystem {  // one for each of its funct
   Result<UserQuotas> ListUserQuotas() override;
   Status SetStoragePolicy(const std::string& path, uint8_t policy) override;
   Status SatisfyStoragePolicy(const std::string& path) override;
+  Status SetErasurePolicy(const std::string& path, std::optional<ErasureCode> code) override;
+  Result<ErasurePolicy> GetErasurePolicy(const std::string& path) override;
   Result<ContentSummary> Summary(const std::string& path) override;
   using FileSystem::Checksum;
   Result<FileChecksum> Checksum(const std::string& path, ChecksumKind kind) override;

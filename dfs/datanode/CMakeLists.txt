@@ -5,6 +5,10 @@ tusk_batches(called dfs_datanode_planted_below SOURCES store/meta_file.cc store/
 # tests/faults/simulation links a copy of this batch, with planted bugs, in its place.
 set(failover_sources namenode_link.cc store/folder_identity.cc store/node_identity.cc)
 tusk_batches(failover dfs_datanode_failover SOURCES ${failover_sources})
+# And of this one, for the simulation of stripes.
+set(stripe_sources
+  stripes/coding_tasks.cc stripes/decoded_block.cc stripes/member_source.cc stripes/reed_solomon.cc stripes/stripe_peers.cc stripes/stripe_reader.cc)
+tusk_batches(stripes dfs_datanode_stripes SOURCES ${stripe_sources})
 # Only this batch reads the headers of protocol buffers.
 tusk_batches(hadoop dfs_datanode_hadoop
   SOURCES
@@ -38,6 +42,7 @@ tusk_library(dfs_datanode
     pipeline/block_sender.cc
     pipeline/buffer_pool.cc
     pipeline/copy_pacer.cc
+    pipeline/copy_stream.cc
     pipeline/data_service.cc
     pipeline/descriptor_sender.cc
     pipeline/downstream.cc
@@ -74,7 +79,7 @@ tusk_library(dfs_datanode
     store/space_ledger.cc
     store/unfinished_check.cc
     store/writeback.cc
-  ALONE ${made} ${called} ${failover} ${hadoop}
+  ALONE ${made} ${called} ${failover} ${stripes} ${hadoop}
   DEPS
     tusk::common_base
     tusk::common_config

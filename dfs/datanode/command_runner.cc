@@ -6,6 +6,7 @@
 #include "dfs/datanode/pipeline/background.h"
 #include "dfs/datanode/pipeline/block_copier.h"
 #include "dfs/datanode/pipeline/peer_repair.h"
+#include "dfs/datanode/stripes/coding_tasks.h"
 
 namespace tusk::dfs::datanode {
 namespace {
@@ -40,6 +41,32 @@ void CommandRunner::Repair(const Block& block, std::vector<DataNodeInfo> peers, 
           [this, block, peers = std::move(peers), token = std::move(token)] {
             return RepairFromPeers(context_, block, ReplicaState::kFinalized, peers, token);
           });
+}
+
+void CommandRunner::RunCoding(wire::Command::Coding::Reader order, uint64_t epoch) {
+  using CodingTask = wire::Command::Coding::Task;
+  Result<StripeLayout> told = FromWire(order.getStripe());
+  const size_t member = order.getMember();
+  if (!told.ok() || member >= told->members.size()) {
+    LOG(WARNING) << "ignoring an order for a stripe that this DataNode cannot read: " << told.status();
+    return;
+  }
+  const auto layout = std::make_shared<const StripeLayout>(std::move(*told));
+  const Block block = layout->members[member].block;
+  const std::string stripe = "stripe " + std::to_string(layout->id().value());
+  const CopyRate rate{order.getBytesPerSecond(), order.getTask() != CodingTask::REBUILD};
+  switch (order.getTask()) {
+    case CodingTask::ENCODE:
+      return RunCopy(moves_, block, epoch, "encoding " + stripe, [=, this] { return EncodeStripe(context_, *layout, rate); });
+    case CodingTask::VERIFY:
+      return RunCopy(moves_, block, epoch, "verifying " + stripe, [=, this] { return VerifyStripe(context_, *layout, rate); });
+    case CodingTask::REBUILD:
+      return RunCopy(copies_, block, epoch, "rebuilding " + BlockName(block.id) + " of " + stripe,
+                     [=, this, storage = StorageTypeOf(order.getStorage())] {
+                       return RebuildMember(context_, *layout, member, storage, rate);
+                     });
+  }
+  LOG(WARNING) << "ignoring an order for " << stripe << " that this DataNode does not know; the NameNode is newer";
 }
 
 void CommandRunner::RunCopy(WorkerPool& pool, const Block& block, uint64_t epoch, std::string what,

@@ -17,6 +17,7 @@
 
 #include "common/runtime/worker_pool.h"
 #include "dfs/datanode/pipeline/pipeline_context.h"
+#include "dfs/protocol/datanode.capnp.h"
 
 namespace tusk::dfs::datanode {
 
@@ -28,6 +29,8 @@ class CommandRunner {
             bool is_open = false);
   // Replaces the damaged chunks of the node's own replica. It counts as a copy.
   void Repair(const Block& block, std::vector<DataNodeInfo> peers, std::string token, uint64_t epoch);
+  // Encodes, verifies or rebuilds. It counts as a copy of the order's member.
+  void RunCoding(wire::Command::Coding::Reader order, uint64_t epoch);
   void Interrupt(const Block& block, DataNodeId blamed) { context_.writes->Interrupt(block, blamed); }
   // Between the node's own folders.
   void Relocate(const Block& block, StorageType storage, uint64_t bytes_per_second, uint64_t epoch);

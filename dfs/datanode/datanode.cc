@@ -2,6 +2,7 @@
 
 #include <glog/logging.h>
 
+#include <atomic>
 #include <filesystem>
 #include <mutex>
 #include <optional>
@@ -21,6 +22,7 @@
 #include "dfs/datanode/namenode_links.h"
 #include "dfs/datanode/open_folders.h"
 #include "dfs/datanode/pipeline/data_service.h"
+#include "dfs/datanode/stripes/stripe_peers.h"
 #include "dfs/protocol/convert.h"
 #include "dfs/protocol/hdfs_settings.h"
 #include "dfs/protocol/nameservice.h"
@@ -53,6 +55,7 @@ struct DataNode::Impl {
     self.host = config.Get(kDataNodeHost);
     self.rack = config.Get(kRack);
     self.name = config.Get(kNodeName);
+    stripes.emplace(self.id, config.Get(kDataTimeout), [this] { return Leader(); });
     TUSK_TRY(StartDataServer());
     if (self.name.empty()) self.name = self.host + ":" + std::to_string(self.data_port);
     TUSK_TRY(StartHttp());
@@ -75,11 +78,18 @@ struct DataNode::Impl {
     options.settings = [this](const auto& settings) { TakeSettings(settings); };
     options.recover = [this](RecoveryOrder order) { recoveries->Submit(std::move(order)); };
     options.open_connections = [this] { return static_cast<uint32_t>(data_server->connections()); };
+    options.close_idle = [this] { stripes->CloseIdle(); };
     links.Start({*loop, *client, *pool, *store, *commands, keys, counts}, std::move(options), namenodes);
+    has_links = true;
     LOG(INFO) << "DataNode " << self.name << " serves " << store->finalized_count() << " replicas of " << config.Get(kDataNodeDir)
               << " at " << self.host << ":" << self.data_port << ", pages at http://" << self.host << ":" << self.http_port
               << "/";
     return OkStatus();
+  }
+
+  std::optional<rpc::LeaderClient> Leader() {
+    if (!has_links) return std::nullopt;
+    return rpc::LeaderClient(*client, links.Endpoints());
   }
 
   // The reply's epoch is not looked at: nothing is obeyed here.
@@ -146,7 +156,7 @@ struct DataNode::Impl {
   Status StartDataServer() {
     context.emplace(PipelineContext{*store, counts, buffers, sockets, self.id, config.Get(kDataTimeout), config.Get(kPeerSilence),
                                     net::SocketOptions{}, keys, pacer, latencies, signs,
-                                    static_cast<uint32_t>(config.Get(kChunkBytes))});
+                                    static_cast<uint32_t>(config.Get(kChunkBytes)), &*stripes});
     data_server =
         std::make_unique<net::DataServer>(net::DataServer::Options{.name = "dn-data", .max_connections = 4096, .socket = {}},
                                           [this](net::Socket& socket) { ServeDataPort(*context, socket); });
@@ -233,13 +243,13 @@ struct DataNode::Impl {
     links.Stop();
     if (http) http->Stop();
     keys.Close();
-    sockets.ShutdownAll();  // first, so that no thread below waits for a peer
+    sockets.ShutdownAll();       // first, so that no thread below waits for a peer
+    if (client) client->Stop();  // wakes recoveries and decoders that wait for the NameNode
     if (data_server) data_server->Stop();
     if (ipc_server) ipc_server->Stop();
     if (care) care->Stop();
     if (local_server) local_server->Stop();
     if (commands) commands->Stop();
-    if (client) client->Stop();  // wakes a recovery that tells the NameNode
     if (recoveries) recoveries->Stop();
     if (pool) pool->Stop();
     if (loop) loop->Stop();
@@ -258,6 +268,7 @@ struct DataNode::Impl {
   DataNodeInfo self;
   std::unique_ptr<DataFolders> store;
   std::unique_ptr<FolderCare> care;
+  std::optional<StripePeers> stripes;
   std::optional<PipelineContext> context;
   std::unique_ptr<net::DataServer> data_server;
   // The socket would keep a failed disk from being unmounted, so it goes and returns with its folder.
@@ -272,6 +283,7 @@ struct DataNode::Impl {
   std::optional<LoopThread> loop;
   std::unique_ptr<rpc::Client> client;
   NameNodeLinks links;
+  std::atomic<bool> has_links = false;  // the data port opens before them
   bool stopped = false;
 };
 

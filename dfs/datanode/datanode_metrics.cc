@@ -19,6 +19,11 @@ DataNodeMetrics::DataNodeMetrics(observe::Metrics& m)
       scrubbed_bytes(m.Counter("tusk_datanode_scrubbed_bytes_total", "Stored bytes verified in the background.")),
       scrub_findings(m.Counter("tusk_datanode_scrub_findings_total", "Damaged replicas that scrubbing has found.")),
       moved_bytes(m.Counter("tusk_datanode_folder_moved_bytes_total", "Block bytes moved between data folders of this node.")),
+      encoded_bytes(
+          m.Counter("tusk_datanode_encoded_bytes_total", "Bytes of data blocks that this node has computed parity for.")),
+      decoded_bytes(m.Counter("tusk_datanode_decoded_bytes_total", "Bytes decoded from stripes, for readers and repairs.")),
+      rebuilt_blocks(m.Counter("tusk_datanode_rebuilt_blocks_total", "Blocks that were rebuilt here from their stripes.")),
+      degraded_reads(m.Counter("tusk_datanode_degraded_reads_total", "Requests of readers that were answered by decoding.")),
       packet_seconds(m.Histogram("tusk_datanode_packet_seconds", "Forwarding, verifying and writing one packet.",
                                  observe::LatencyBuckets())),
       sync_seconds(m.Histogram("tusk_datanode_sync_seconds", "Syncing data, checksums and name of one replica.",

@@ -27,6 +27,10 @@ struct DataNodeMetrics {
   observe::Counter& scrubbed_bytes;
   observe::Counter& scrub_findings;
   observe::Counter& moved_bytes;
+  observe::Counter& encoded_bytes;
+  observe::Counter& decoded_bytes;
+  observe::Counter& rebuilt_blocks;
+  observe::Counter& degraded_reads;
   observe::Histogram& packet_seconds;  // from a packet's last byte to its place in the file
   observe::Histogram& sync_seconds;    // all syncs of one finalization
   observe::Histogram& read_seconds;    // from a request until its last byte is sent

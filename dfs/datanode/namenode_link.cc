@@ -205,6 +205,7 @@ Task<Status> NameNodeLink::Register() {
     request.setDirectory(std::filesystem::absolute(store_.directory(0)).string());
     request.setDeclaredNew(declared_new);
     request.setReportsToAll(true);
+    request.setDecodes(true);
     ToWire(options_.self, request.initNode());
     request.setClusterId(identity.cluster());
     request.setVersion(std::string(Version()));
@@ -339,6 +340,7 @@ Task<Status> NameNodeLink::Heartbeat() {
   metrics_.remaining_bytes.Set(static_cast<double>(space.remaining));
   metrics_.connections.Set(static_cast<double>(options_.open_connections ? options_.open_connections() : 0));
   metrics_.machine.Update();
+  if (options_.close_idle) options_.close_idle();
   const auto peers = options_.peer_latencies && epoch_ != 0 ? options_.peer_latencies() : std::vector<PeerLatency>();
   auto fill = [&](wire::HeartbeatRequest::Builder request) {
     request.setNode(options_.self.id.value());
@@ -484,6 +486,7 @@ void NameNodeLink::Execute(capnp::List<wire::Command>::Reader commands) {
         commands_.Repair(FromWire(repair.getBlock()), std::move(peers), std::string(AsView(repair.getToken())), epoch_);
         break;
       }
+      case wire::Command::CODING: commands_.RunCoding(command.getCoding(), epoch_); break;
       case wire::Command::RELOCATE: {
         const auto relocate = command.getRelocate();
         commands_.Relocate(FromWire(relocate.getBlock()), StorageTypeOf(relocate.getStorage()), relocate.getBytesPerSecond(),

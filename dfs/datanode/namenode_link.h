@@ -49,6 +49,7 @@ class NameNodeLink {
     std::function<void()> shutdown;                            // an operator wants the process to end; must not block
     std::function<void(RecoveryOrder)> recover;                // carries out an order to recover a block; must not block
     std::function<std::vector<PeerLatency>()> peer_latencies;  // since the last call
+    std::function<void()> close_idle;  // runs at each heartbeat, for connections that nobody has used lately
     // Settings that were changed while the daemons run, all that there are; must not block.
     std::function<void(const std::map<std::string, std::string>&)> settings;
   };

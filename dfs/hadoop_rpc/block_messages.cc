@@ -79,11 +79,14 @@ void ToProto(const LocatedBlock& block, proto::LocatedBlock& out) {
   ToProto(block.block, *out.mutable_b());
   out.set_offset(block.offset);
   out.set_corrupt(block.corrupt);
-  for (const DataNodeInfo& node : block.locations) {
-    ToProto(node, *out.add_locs());
-    out.add_is_cached(false);
-    out.add_storage_types(ToProto(node.storage));
-    out.add_storage_ids("DS-" + std::to_string(node.id.value()));
+  // To Hadoop's clients, a node that decodes the block is one more replica.
+  for (const auto* nodes : {&block.locations, &block.decoders}) {
+    for (const DataNodeInfo& node : *nodes) {
+      ToProto(node, *out.add_locs());
+      out.add_is_cached(false);
+      out.add_storage_types(ToProto(node.storage));
+      out.add_storage_ids("DS-" + std::to_string(node.id.value()));
+    }
   }
   FillBlockToken(block.token, *out.mutable_block_token());
 }

@@ -14,9 +14,14 @@ tusk_batches(apart dfs_namenode_planted SOURCES ${planted})
 # tests/faults/simulation links a copy of this batch, with planted bugs, in its place.
 set(failover_sources core.cc service.cc blocks/leadership.cc edits/proposals.cc ops/block_events.cc)
 tusk_batches(failover dfs_namenode_failover SOURCES ${failover_sources})
+# And of this one, for the simulation of stripes.
+set(stripe_sources
+  blocks/stripe_counts.cc blocks/stripe_placement.cc blocks/stripe_planner.cc namespace/stripes.cc ops/stripe_steps.cc
+  stripes/cold_search.cc stripes/decisions.cc stripes/encoder.cc stripes/erasure_coding.cc stripes/reviewer.cc)
+tusk_batches(stripes dfs_namenode_stripes SOURCES ${stripe_sources})
 # Each operation has a file of its own: a new one is built without a word here.
 file(GLOB operations RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS ops/*.cc)
-list(REMOVE_ITEM operations ${planted} ${failover_sources})
+list(REMOVE_ITEM operations ${planted} ${failover_sources} ${stripe_sources})
 # One library: the folders below are parts of one state machine. namespace/ and edits/ know nothing of the wire; ops/ joins all.
 tusk_library(dfs_namenode
   SOURCES
@@ -92,11 +97,12 @@ tusk_library(dfs_namenode
     namespace/state_flush.cc
     namespace/state_store.cc
     namespace/tree.cc
+    namespace/tree_cursor.cc
     namespace/user_quota.cc
     namespace/visible_view.cc
     namespace/xattrs.cc
     ${operations}
-  ALONE ${apart} ${failover}
+  ALONE ${apart} ${failover} ${stripes}
   DEPS
     tusk::common_base tusk::common_config tusk::common_http tusk::common_metadata tusk::common_observe tusk::common_rpc tusk::common_runtime
     tusk::common_security

@@ -47,6 +47,7 @@ Status Core::Load() {
   LoadGenerationHistory(*this);
   if (!blocks.Restore()) {
     state->ForEachBlock([this](InodeId inode, const BlockRecord& block) { blocks.Load(inode, block); });
+    state->ForEachStripe([this](const Stripe& stripe) { blocks.Load(stripe); });
   }
   return OkStatus();
 }
@@ -107,6 +108,7 @@ void Core::ApplyEdit(coordination::LogIndex index, edit::Edit::Reader edit) {
   for (const uint64_t session : watches.EndEdit()) watch_waiters.Changed(session);
   for (const InodeId inode : applied_.effects.garbage) reclaimer.Add(inode);
   for (const InodeId inode : applied_.effects.unsatisfied) satisfier.Add(inode);
+  erasure.Apply(applied_.effects);
 }
 
 void Core::BecomeLeader(coordination::Term term) {
@@ -132,6 +134,7 @@ void Core::StepDown() {
   recoveries = {};
   reclaimer = {};
   satisfier = {};
+  erasure = {};
   access_times = {};
   operator_state.TakePublished();
 }

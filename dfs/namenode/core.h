@@ -27,6 +27,8 @@
 #include "dfs/namenode/operator_state.h"
 #include "dfs/namenode/policy_satisfier.h"
 #include "dfs/namenode/reclaimer.h"
+#include "dfs/namenode/stripes/erasure_coding.h"
+#include "dfs/namenode/stripes/options.h"
 #include "dfs/namenode/token_keys.h"
 #include "dfs/namenode/trash_emptier.h"
 #include "dfs/namenode/user_groups.h"
@@ -62,6 +64,7 @@ struct CoreOptions {
   std::chrono::milliseconds trash_checkpoint_interval{0};
   std::chrono::milliseconds access_time_precision{3'600'000};  // 0: reading leaves no trace
   BlockManager::Options blocks;
+  ErasureOptions erasure;
   bool permissions = false;  // whether anything is checked
   std::string superuser;     // may do everything, as the members of the supergroup may
   std::string supergroup = "supergroup";
@@ -128,6 +131,7 @@ class Core {
   Reclaimer reclaimer;
   TrashEmptier trash;
   PolicySatisfier satisfier;
+  ErasureCoding erasure;
   AccessTimes access_times;
   SafeMode safe_mode;
   Waiters<BlockId> waiters;            // until blocks have enough reported replicas

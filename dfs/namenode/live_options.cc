@@ -48,6 +48,9 @@ CoreOptions OptionsFrom(const config::Config& config) {
   options.blocks.balance = config.Get(kBalance);
   options.blocks.balance_bandwidth = config.Get(kBalanceBandwidth);
   options.blocks.balance_threshold = std::clamp(config.Get(kBalanceThreshold), 1.0, 100.0);
+  options.blocks.repair_delay = config.Get(kEcRepairDelay);
+  options.erasure = {config.Get(kEcMinAge), config.Get(kEcReclaimAfter), config.Get(kEcScanInterval), config.Get(kEcBandwidth),
+                     config.Get(kPackedBlockBytes)};
   options.blocks.seed = SecureRandom64();
   options.permissions = config.Get(kPermissions);
   options.superuser = config.Get(kClientUser).empty() ? LoginName() : config.Get(kClientUser);
@@ -71,6 +74,7 @@ void TakeLiveOptions(const config::Config& config, Core& core) {
   core.options.permissions = now.permissions;
   core.options.supergroup = now.supergroup;
   core.options.blocks = now.blocks;
+  core.options.erasure = now.erasure;
   core.blocks.Change(now.blocks);
   core.safe_mode.SetThreshold(now.safe_mode_threshold);
   if (core.snapshots != nullptr) {

@@ -89,6 +89,15 @@ void Member::UseCore(std::unique_ptr<Core> core) {
   core_->snapshots = snapshots_.get();
   core_tasks_ = std::make_shared<TaskGroup>(loop_);
   options_.connect(*core_);
+  MarkStripes();
+}
+
+// Without the mark, an earlier release still cannot open the state, but it finds that out only after it has cleared state/.
+void Member::MarkStripes() {
+  if (has_marked_stripes_ || core_->state->meta().format != kStateFormatWithStripes) return;
+  has_marked_stripes_ = true;
+  const Status marked = options_.mark_stripes();
+  LOG_IF(WARNING, !marked.ok()) << "cannot note that this directory has stripes; the next start tries again: " << marked;
 }
 
 void Member::Start() {
@@ -123,6 +132,7 @@ void Member::FinishRecovery() {
   tasks.Spawn(Every(kBackgroundInterval, [&core] { return core.CloseExpiredFiles(); }));
   tasks.Spawn(Every(kBackgroundInterval, [&core] { return core.trash.Step(core); }));
   tasks.Spawn(Every(kBackgroundInterval, [&core] { return core.satisfier.Step(core); }));
+  tasks.Spawn(Every(kErasureStepInterval, [&core] { return core.erasure.Step(core); }));
   tasks.Spawn(Every(kBackgroundInterval, [&core] { return core.access_times.Write(core); }));
   tasks.Spawn(Every(kBackgroundInterval, [this]() -> Task<void> {
     CheckSpace();
@@ -198,6 +208,7 @@ void Member::Apply(std::span<const coordination::raft::Entry> entries) {
     if (entry.type == coordination::EntryType::kConfiguration) RefreshMembers();
   }
   applied_ = entries.back().index;
+  MarkStripes();
   if (!core_->leads()) core_->options.epoch = entries.back().term;
   if (core_->recovered()) gauges_.Applied(entries.size());
 }

@@ -39,6 +39,8 @@ class Member final : public coordination::MasterState, public ReplicatedLog {
     bool lists_peers = false;  // whether the configuration names other NameNodes
     // Gives a new core what lives outside the member: settings, tokens and the lookup of groups.
     std::function<void(Core&)> connect{};
+    // Makes earlier releases refuse the directory.
+    std::function<Status()> mark_stripes = OkStatus;
   };
   Member(LoopThread& loop, coordination::MasterGroup& group, metadata::SpaceWatch& space, observe::Metrics& metrics,
          Options options);
@@ -99,6 +101,7 @@ class Member final : public coordination::MasterState, public ReplicatedLog {
   void FinishRecovery();
   void Tick();
   void CheckSpace();
+  void MarkStripes();
   void RefreshMembers();
   Task<void> AnswerCatchUp(uint64_t id);
   Task<void> RetireCore();
@@ -116,6 +119,7 @@ class Member final : public coordination::MasterState, public ReplicatedLog {
   size_t pins_ = 0;
   bool installing_ = false;
   bool stopped_ = false;
+  bool has_marked_stripes_ = false;
   bool has_peers_;
   std::vector<std::string> addresses_;
   std::string own_address_;

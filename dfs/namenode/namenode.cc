@@ -150,6 +150,7 @@ struct NameNode::Impl {
     options.tick = config.Get(kReplicationInterval);
     options.lists_peers = addresses.size() > 1;
     options.connect = [this](Core& core) { Connect(core); };
+    options.mark_stripes = [this] { return folder->MarkStripes(); };
     return options;
   }
 

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "dfs/namenode/namespace/stripes.h"
 #include "dfs/namenode/ops/operation.h"
 #include "dfs/protocol/storage_policy.h"
 
@@ -30,18 +31,29 @@ void PolicySatisfier::Add(InodeId root) {
   if (std::find(waiting, roots_.end(), root) == roots_.end()) roots_.push_back(root);
 }
 
+void PolicySatisfier::Begin(Core& core, BlockId block, const StoragePolicy& policy) {
+  using enum ReplicaMoves::PolicyStep;
+  if (moving_.contains(block)) return;
+  const auto step = core.blocks.moves.Satisfy(block, policy);
+  if (step == kMoving || step == kWaiting) moving_[block] = {file_, step == kMoving ? 1 : 0, core.clock.Now()};
+  if (step == kStuck) ++stuck_;
+}
+
 // Some more blocks of the file, until too many are on their way. How many they were.
 size_t PolicySatisfier::LookOn(Core& core) {
-  using enum ReplicaMoves::PolicyStep;
   const StoragePolicy& policy = StoragePolicyOrHot(PolicyOf(core, file_));
   const auto blocks = FileBlocks(core.state->view(), file_);
   const size_t first = next_block_;
   for (; next_block_ < blocks.size() && moving_.size() < kMaxMoving; ++next_block_) {
     const BlockRecord& block = blocks[next_block_];
-    if (block.under_construction || moving_.contains(block.id)) continue;
-    const auto step = core.blocks.moves.Satisfy(block.id, policy);
-    if (step == kMoving || step == kWaiting) moving_[block.id] = {file_, step == kMoving ? 1 : 0, core.clock.Now()};
-    if (step == kStuck) ++stuck_;
+    if (block.under_construction) continue;
+    Begin(core, block.id, policy);
+    // Parity and deleted members belong to no file, and go with the first file of their stripe.
+    const std::optional<Stripe> stripe = StripeOf(core.state->view(), block);
+    if (!stripe || std::ranges::find_if(stripe->members, &StripeMember::is_owned)->block.id != block.id) continue;
+    for (const StripeMember& member : stripe->members) {
+      if (!member.is_owned()) Begin(core, member.block.id, policy);
+    }
   }
   const size_t seen = next_block_ - first;
   if (next_block_ >= blocks.size()) {
@@ -69,27 +81,15 @@ void PolicySatisfier::Follow(Core& core) {
 void PolicySatisfier::Walk(Core& core) {
   const View& view = core.state->view();
   size_t names = 0;
-  while ((file_ != InodeId() || !open_.empty()) && names < kNamesPerStep && moving_.size() < kMaxMoving) {
+  while ((file_ != InodeId() || !cursor_.is_done()) && names < kNamesPerStep && moving_.size() < kMaxMoving) {
     if (file_ != InodeId()) {
       names += LookOn(core);
       continue;
     }
-    const InodeId directory = open_.back().inode;
-    const std::string after = open_.back().after.empty() ? std::string() : DirentKey(directory, open_.back().after);
-    std::optional<Dirent> next;
-    view.Scan(DirentPrefix(directory), after, [&](std::string_view key, std::string_view value) {
-      next = DecodeDirent(value);
-      open_.back().after = DirentName(key);
-      return false;
-    });
+    const std::optional<Dirent> next = cursor_.Next(view);
     ++names;
-    if (!next) {
-      open_.pop_back();
-    } else if (next->is_directory) {
-      open_.push_back({next->inode});
-    } else {
-      file_ = next->inode;
-    }
+    if (next && next->is_directory) cursor_.Enter(next->inode);
+    if (next && !next->is_directory) file_ = next->inode;
   }
 }
 
@@ -99,12 +99,12 @@ Task<void> PolicySatisfier::Step(Core& core) {
   if (!begun_) {
     begun_ = true;
     const auto inode = FindInode(core.state->view(), root);
-    if (inode && inode->is_directory) open_.push_back({root});
+    if (inode && inode->is_directory) cursor_.Enter(root);
     if (inode && !inode->is_directory) file_ = root;
   }
   Follow(core);
   Walk(core);
-  if (file_ != InodeId() || !open_.empty() || !moving_.empty()) co_return;
+  if (file_ != InodeId() || !cursor_.is_done() || !moving_.empty()) co_return;
   if (stuck_ > 0) {
     LOG(WARNING) << stuck_ << " blocks below " << FullPath(core.state->view(), root)
                  << " do not lie where their storage policies want them: no DataNode has room there";

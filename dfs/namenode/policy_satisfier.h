@@ -10,13 +10,11 @@
 
 #include <deque>
 #include <map>
-#include <optional>
-#include <string>
-#include <vector>
 
 #include "common/base/clock.h"
 #include "common/runtime/task.h"
-#include "dfs/namenode/namespace/tree.h"
+#include "dfs/namenode/namespace/tree_cursor.h"
+#include "dfs/protocol/storage_policy.h"
 
 namespace tusk::dfs::namenode {
 
@@ -32,10 +30,6 @@ class PolicySatisfier {
   size_t moving() const { return moving_.size(); }
 
  private:
-  struct Directory {
-    InodeId inode;
-    std::string after{};  // the last name that was looked at
-  };
   struct Moving {
     InodeId file;
     int moves = 0;
@@ -44,12 +38,13 @@ class PolicySatisfier {
   void Follow(Core& core);
   void Walk(Core& core);
   size_t LookOn(Core& core);
+  void Begin(Core& core, BlockId block, const StoragePolicy& policy);
 
   std::deque<InodeId> roots_;
-  bool begun_ = false;           // the first
-  std::vector<Directory> open_;  // of its tree, those that are not at their end, from the top
-  InodeId file_;                 // whose blocks are being looked at; 0: none
-  size_t next_block_ = 0;        // of it
+  bool begun_ = false;     // the first
+  TreeCursor cursor_;      // in its tree
+  InodeId file_;           // whose blocks are being looked at; 0: none
+  size_t next_block_ = 0;  // of it
   std::map<BlockId, Moving> moving_;
   uint64_t stuck_ = 0;  // blocks of its tree that found no better place
 };

@@ -36,14 +36,14 @@ constexpr Route RouteOf(uint16_t id) {
   // These return no state, and a standby refuses them itself.
   if (IsOneOfMethods<kWatchPaths, kAwaitChanges>(id)) return Route::kReport;
   if (IsOneOfMethods<kStat, kList, kLocations, kContentSummary, kCheckAccess, kGetAcl, kGetXattrs, kListSnapshots, kSnapshotDiff,
-                     kUserQuotas, kServerDefaults, kListVersions>(id)) {
+                     kUserQuotas, kServerDefaults, kListVersions, kGetErasurePolicy>(id)) {
     return Route::kRead;
   }
   // Each of these succeeds only through an entry of the log.
   if (IsOneOfMethods<kMkdirs, kCreate, kAddBlock, kAbandonBlock, kBumpGeneration, kUpdatePipeline, kComplete, kRename, kDelete,
                      kSetReplication, kSetTimes, kPublish, kAppend, kTruncate, kConcat, kSetPermission, kSetOwner, kSetAcl,
                      kSetXattr, kSetQuota, kSnapshot, kSetUserQuota, kSetStoragePolicy, kSatisfyStoragePolicy, kCreateSymlink,
-                     kRenameAll, kAtomicChange, kAtomicComplete>(id)) {
+                     kRenameAll, kAtomicChange, kAtomicComplete, kSetErasurePolicy>(id)) {
     return Route::kChange;
   }
   return Route::kLeader;

@@ -48,6 +48,16 @@ void ToJson(const Core& core, NodeIndex index, JsonWriter& json) {
   });
 }
 
+void ToJson(const ErasureReport& report, JsonWriter& json) {
+  json.Object([&] {
+    json.Add("policies", report.policies, "stripes", report.stripes, "data_bytes", report.data_bytes);
+    json.Add("parity_bytes", report.parity_bytes, "deleted_bytes", report.deleted_bytes);
+    json.Add("replicated_bytes", report.replicated_bytes, "saved_bytes", report.saved_bytes());
+    json.Add("encoding", report.encoding, "dissolving", report.dissolving, "degraded", report.degraded, "lost", report.lost);
+    json.Add("margin", int{report.margin}, "waiting_bytes", report.waiting_bytes, "obstacle", report.obstacle);
+  });
+}
+
 constexpr char kStatusBean[] = "Hadoop:service=NameNode,name=NameNodeStatus";
 constexpr char kNamesystemBean[] = "Hadoop:service=NameNode,name=FSNamesystem";
 constexpr char kNamesystemStateBean[] = "Hadoop:service=NameNode,name=FSNamesystemState";
@@ -123,6 +133,7 @@ std::string StatusJson(const Core& core, const RecentEvents& events, int64_t sta
     json.Add("capacity_bytes", space.capacity, "used_bytes", space.used, "remaining_bytes", space.remaining);
     json.Add("safe_mode", core.safe_mode.on(), "safe_mode_reason", core.safe_mode.reason());
     json.Add("awaits_confirmation", core.safe_mode.awaits_confirmation(), "unknown_replicas", core.blocks.orders.Retained());
+    json.Add("erasure_coding", [&] { ToJson(core.erasure.Report(core), json); });
     if (const auto backup = RecordOfBackups(core)) {
       const int64_t now_ms = core.clock.WallMillis();
       json.Add("backup_id", backup->id, "backup_state", backup->state, "backup_age_ms", backup->AgeMs(now_ms), "backup_is_old",
@@ -150,8 +161,39 @@ std::vector<http::MonitoringTarget> DataNodesToMonitor(const Core& core) {
   return targets;
 }
 
+ErasureGauges::ErasureGauges(observe::Metrics& m)
+    : stripes_(m.Gauge("tusk_namenode_stripes", "Stripes of erasure-coded blocks.")),
+      degraded_(
+          m.Gauge("tusk_namenode_degraded_stripes", "Stripes that can be decoded, but survive fewer failures than they should.")),
+      lost_(m.Gauge("tusk_namenode_lost_stripes", "Stripes that cannot be decoded.")),
+      dissolving_(m.Gauge("tusk_namenode_dissolving_stripes", "Stripes whose blocks are getting their replicas back.")),
+      margin_(m.Gauge("tusk_namenode_stripe_margin",
+                      "Further failures that every stripe survives; -1: one is lost; 3 without stripes.")),
+      data_bytes_(m.Gauge("tusk_namenode_encoded_bytes", "Bytes of files and snapshots that are erasure coded.")),
+      parity_bytes_(m.Gauge("tusk_namenode_parity_bytes", "Bytes in parity blocks.")),
+      deleted_bytes_(m.Gauge("tusk_namenode_stripe_deleted_bytes", "Bytes of deleted blocks that their stripes still need.")),
+      saved_bytes_(m.Gauge("tusk_namenode_encoding_saved_bytes", "Bytes that replicas would take more than the stripes do.")),
+      waiting_bytes_(
+          m.Gauge("tusk_namenode_encoding_waiting_bytes", "Bytes that are old enough to be encoded, and still replicated.")),
+      blocked_(m.Gauge("tusk_namenode_encoding_blocked", "1 if something keeps blocks from being encoded.")) {}
+
+void ErasureGauges::Update(const ErasureReport& report) {
+  stripes_.Set(static_cast<double>(report.stripes));
+  degraded_.Set(static_cast<double>(report.degraded));
+  lost_.Set(static_cast<double>(report.lost));
+  dissolving_.Set(static_cast<double>(report.dissolving));
+  margin_.Set(report.stripes > 0 ? static_cast<double>(report.margin) : static_cast<double>(kMaxParity));
+  data_bytes_.Set(static_cast<double>(report.data_bytes));
+  parity_bytes_.Set(static_cast<double>(report.parity_bytes));
+  deleted_bytes_.Set(static_cast<double>(report.deleted_bytes));
+  saved_bytes_.Set(static_cast<double>(report.saved_bytes()));
+  waiting_bytes_.Set(static_cast<double>(report.waiting_bytes));
+  blocked_.Set(report.obstacle.empty() ? 0 : 1);
+}
+
 Gauges::Gauges(observe::Metrics& m)
-    : files_(m.Gauge("tusk_namenode_files", "Files in the namespace.")),
+    : erasure_(m),
+      files_(m.Gauge("tusk_namenode_files", "Files in the namespace.")),
       directories_(m.Gauge("tusk_namenode_directories", "Directories in the namespace.")),
       blocks_(m.Gauge("tusk_namenode_blocks", "Blocks in the namespace.")),
       under_(m.Gauge("tusk_namenode_under_replicated_blocks", "Blocks with fewer live replicas than wanted.")),
@@ -190,6 +232,7 @@ void Gauges::Update(const Core& core) {
   const Meta& meta = core.state->meta();
   const Space space = LiveSpace(nodes);
   const auto set = [](observe::Gauge& gauge, uint64_t value) { gauge.Set(static_cast<double>(value)); };
+  erasure_.Update(core.erasure.Report(core));
   set(files_, meta.files);
   set(directories_, meta.directories);
   set(blocks_, meta.blocks);

@@ -25,6 +25,25 @@ std::string JmxJson(const Core* core, const std::string& address, int64_t last_t
 // Those that should be there: not what was taken out of service and has gone.
 std::vector<http::MonitoringTarget> DataNodesToMonitor(const Core& core);
 
+class ErasureGauges {
+ public:
+  explicit ErasureGauges(observe::Metrics& metrics);
+  void Update(const ErasureReport& report);
+
+ private:
+  observe::Gauge& stripes_;
+  observe::Gauge& degraded_;
+  observe::Gauge& lost_;
+  observe::Gauge& dissolving_;
+  observe::Gauge& margin_;
+  observe::Gauge& data_bytes_;
+  observe::Gauge& parity_bytes_;
+  observe::Gauge& deleted_bytes_;
+  observe::Gauge& saved_bytes_;
+  observe::Gauge& waiting_bytes_;
+  observe::Gauge& blocked_;
+};
+
 class Gauges {
  public:
   explicit Gauges(observe::Metrics& metrics);
@@ -32,6 +51,7 @@ class Gauges {
   void Applied(size_t entries);  // after each batch of log entries
 
  private:
+  ErasureGauges erasure_;
   observe::Gauge& files_;
   observe::Gauge& directories_;
   observe::Gauge& blocks_;

@@ -16,11 +16,12 @@ namespace tusk::dfs::namenode {
 namespace {
 
 constexpr std::string_view kMagic = "tusk-namenode 1\ncluster ";
+constexpr std::string_view kMagicWithStripes = "tusk-namenode 2\ncluster ";
 
 constexpr const char* kNameNodeLogGroup = "namenode";
 
 Result<uint64_t> ParseNameNodeIdentity(std::string_view bytes, const std::string& path) {
-  if (bytes.starts_with(kMagic)) {
+  if (bytes.starts_with(kMagic) || bytes.starts_with(kMagicWithStripes)) {
     uint64_t cluster_id = 0;
     const char* end = bytes.data() + bytes.size();
     const auto parsed = std::from_chars(bytes.data() + kMagic.size(), end, cluster_id);
@@ -114,6 +115,14 @@ Status StorageFolder::SaveIdentity(uint64_t cluster_id) {
   if (present) return OkStatus();
   return storage::WriteFileAtomically(disk_, storage::JoinPath(directory_, "identity"),
                                       std::string(kMagic) + std::to_string(cluster_id_) + "\n");
+}
+
+Status StorageFolder::MarkStripes() {
+  const std::string path = storage::JoinPath(directory_, "identity");
+  const std::string text = std::string(kMagicWithStripes) + std::to_string(cluster_id_) + "\n";
+  const Result<std::string> stored = storage::ReadFile(disk_, path, 4096);
+  if (stored.ok() && *stored == text) return OkStatus();
+  return storage::WriteFileAtomically(disk_, path, text);
 }
 
 std::string StorageFolder::trust_text() const { return "tusk-state 1\ncluster " + std::to_string(cluster_id_) + "\n"; }

@@ -1,7 +1,7 @@
 // The NameNode's folder: who it belongs to, that only one process uses it, and whether its applied state may be trusted.
 //
 //   lock          held while a NameNode runs
-//   identity      "tusk-namenode 1" newline "cluster <decimal>" newline
+//   identity      "tusk-namenode 1" newline "cluster <decimal>" newline; from the first stripe on, the 1 is a 2
 //   log/          coordination/log: the truth
 //   group/        coordination/master: which member of which group this is
 //   state/        LevelDB: applied state, written in synced batches
@@ -48,6 +48,9 @@ class StorageFolder {
 
   // Writes the identity file if it is missing. Call it with the id of the log, which a new member has from the others.
   Status SaveIdentity(uint64_t cluster_id);
+
+  // Rewrites the identity file so that releases without erasure coding refuse the folder.
+  Status MarkStripes();
 
   bool StateIsTrusted() const;
   // What state/ has now is whole: an image that was loaded, or the beginning.

@@ -33,6 +33,8 @@ enum BlockAccess : uint8_t {
   kReadAccess = 1,
   kWriteAccess = 2,  // write and recover as a client
   kCopyAccess = 4,   // between DataNodes: transfers, block recovery
+  // With kReadAccess: the block is a member of a stripe, and a DataNode without a replica decodes it.
+  kDecodeAccess = 8,
 };
 
 struct BlockToken {

@@ -1,5 +1,6 @@
 #include "dfs/protocol/convert.h"
 
+#include <algorithm>
 #include <cstring>
 
 #include "dfs/protocol/path.h"
@@ -46,11 +47,33 @@ DataNodeInfo FromWire(wire::DataNode::Reader from) {
   return info;
 }
 
+void ToWire(ErasureCode from, wire::ErasureCode::Builder to) {
+  to.setData(from.data);
+  to.setParity(from.parity);
+}
+
+ErasureCode FromWire(wire::ErasureCode::Reader from) { return {from.getData(), from.getParity()}; }
+
+void ToWire(const StripeStatus& from, wire::StripeStatus::Builder to) {
+  to.setId(from.id);
+  ToWire(from.code, to.initCode());
+  to.setMargin(from.margin);
+  to.setDissolving(from.is_dissolving);
+}
+
+StripeStatus FromWire(wire::StripeStatus::Reader from) {
+  return {from.getId(), FromWire(from.getCode()), from.getMargin(), from.getDissolving()};
+}
+
 void ToWire(const LocatedBlock& from, wire::LocatedBlock::Builder to) {
   ToWire(from.block, to.initBlock());
   to.setOffset(from.offset);
-  auto locations = to.initLocations(static_cast<unsigned>(from.locations.size()));
-  for (unsigned i = 0; i < locations.size(); ++i) ToWire(from.locations[i], locations[i]);
+  auto locations = to.initLocations(static_cast<unsigned>(from.locations.size() + from.decoders.size()));
+  unsigned at = 0;
+  for (const DataNodeInfo& node : from.locations) ToWire(node, locations[at++]);
+  for (const DataNodeInfo& node : from.decoders) ToWire(node, locations[at++]);
+  to.setDecoders(static_cast<uint8_t>(from.decoders.size()));
+  if (from.stripe.id != 0) ToWire(from.stripe, to.initStripe());
   to.setCorrupt(from.corrupt);
   to.setUnderConstruction(from.under_construction);
   to.setToken(AsData(from.token));
@@ -60,8 +83,12 @@ LocatedBlock FromWire(wire::LocatedBlock::Reader from) {
   LocatedBlock block;
   block.block = FromWire(from.getBlock());
   block.offset = from.getOffset();
-  block.locations.reserve(from.getLocations().size());
-  for (const auto& location : from.getLocations()) block.locations.push_back(FromWire(location));
+  const auto locations = from.getLocations();
+  const unsigned replicas = locations.size() - std::min<unsigned>(from.getDecoders(), locations.size());
+  block.locations.reserve(replicas);
+  for (unsigned i = 0; i < locations.size(); ++i)
+    (i < replicas ? block.locations : block.decoders).push_back(FromWire(locations[i]));
+  if (from.hasStripe()) block.stripe = FromWire(from.getStripe());
   block.corrupt = from.getCorrupt();
   block.under_construction = from.getUnderConstruction();
   block.token = AsView(from.getToken());

@@ -19,6 +19,10 @@ void ToWire(const Block& from, wire::Block::Builder to);
 Block FromWire(wire::Block::Reader from);
 void ToWire(const DataNodeInfo& from, wire::DataNode::Builder to);
 DataNodeInfo FromWire(wire::DataNode::Reader from);
+void ToWire(ErasureCode from, wire::ErasureCode::Builder to);
+ErasureCode FromWire(wire::ErasureCode::Reader from);
+void ToWire(const StripeStatus& from, wire::StripeStatus::Builder to);
+StripeStatus FromWire(wire::StripeStatus::Reader from);
 void ToWire(const LocatedBlock& from, wire::LocatedBlock::Builder to);
 LocatedBlock FromWire(wire::LocatedBlock::Reader from);
 // `name` is what the wire carries for path; FromWire puts `directory` before it unless the name is already absolute.

@@ -19,6 +19,7 @@ struct RegisterRequest {  # errors: failedPrecondition (a directory of another c
   directory @9 :Text;       # absolute path of its first data directory
   declaredNew @10 :Bool;    # an operator has said that its empty directory is a new disk
   reportsToAll @11 :Bool;   # the node talks to all NameNodes of a group, and sets HeartbeatRequest.settledEpoch
+  decodes @12 :Bool;        # its program knows erasure coding
 }
 struct RegisterReply {
   clusterId @0 :UInt64;
@@ -50,6 +51,19 @@ struct PeerView {           # how a node sees another one below it in pipelines
   node @0 :UInt64;
   packets @1 :UInt32;       # since the last heartbeat
   medianMicros @2 :UInt32;  # from a packet sent to its ack
+}
+
+struct StripeLayout {       # what a DataNode needs to read a stripe, or to write its parity (stripe_layout.h)
+  struct Member {
+    block @0 :Types.Block;
+    crc32c @1 :UInt32;      # of the whole block; this and the next are 0 until the stripe is committed
+    chunkBytes @2 :UInt32;
+    nodes @3 :List(Types.DataNode);  # to read it from, the best first; of parity that is yet to be written, its target
+    token @4 :Data;
+    lastResort @5 :Bool;    # its nodes are silent or slow, or their replicas are damaged
+  }
+  code @0 :Types.ErasureCode;
+  members @1 :List(Member); # the parity blocks last
 }
 
 struct Command {
@@ -91,6 +105,18 @@ struct Command {
     peers @1 :List(Types.DataNode);  # their replicas are damaged too, perhaps elsewhere
     token @2 :Data;
   }
+  struct Coding {         # a failure is told in BlockEventsRequest.failedCopies, with the block of `member`
+    enum Task {
+      encode @0;          # compute the parity blocks, and send each to its target
+      verify @1;          # decode data blocks from the stored parity, compare them with their checksums, and call commitStripe
+      rebuild @2;         # decode one member, and store it here
+    }
+    task @0 :Task;
+    stripe @1 :StripeLayout;
+    member @2 :UInt8;     # rebuild: which one; else the first parity block
+    storage @3 :UInt8;    # rebuild: what it shall lie on
+    bytesPerSecond @4 :UInt64;  # rebuild: only while clients use the node
+  }
   union {
     transfer @0 :Transfer;
     invalidate @1 :List(Types.Block);  # delete these replicas (of this generation or older)
@@ -105,6 +131,7 @@ struct Command {
     probe @10 :Probe;
     interrupt @11 :Interrupt;
     repair @12 :Repair;
+    coding @13 :Coding;
   }
 }
 
@@ -184,6 +211,18 @@ struct CommitRecoveryRequest {
   nodes @4 :List(UInt64);         # that have it now
 }
 struct CommitRecoveryReply { epoch @0 :UInt64; }
+
+struct LocateStripeRequest { block @0 :UInt64; }  # of a member; errors: notFound (it is in no stripe)
+struct LocateStripeReply { stripe @0 :StripeLayout; }
+
+struct CommitStripeRequest {
+  # The stored parity has been verified. errors: aborted (the stripe was given up, or a member has changed: nothing is to be done).
+  node @0 :UInt64;
+  stripe @1 :UInt64;
+  crc32c @2 :List(UInt32);      # of each member
+  chunkBytes @3 :List(UInt32);
+}
+struct CommitStripeReply {}
 
 struct AwaitOrdersRequest {
   # Held until the NameNode has given this node another order than those it knows of, or for some seconds. The orders themselves come with the next heartbeat.

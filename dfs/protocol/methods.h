@@ -103,6 +103,10 @@ inline constexpr NameNodeMethod<wire::WatchPathsRequest, wire::WatchPathsReply> 
                                                                                             rpc::Callers::kUsers};
 inline constexpr NameNodeMethod<wire::AwaitChangesRequest, wire::AwaitChangesReply> kAwaitChanges{59, "await_changes",
                                                                                                   rpc::Callers::kUsers};
+inline constexpr NameNodeMethod<wire::SetErasurePolicyRequest, wire::SetErasurePolicyReply> kSetErasurePolicy{
+    69, "set_erasure_policy", "setErasureCodingPolicy"};
+inline constexpr NameNodeMethod<wire::GetErasurePolicyRequest, wire::GetErasurePolicyReply> kGetErasurePolicy{
+    70, "get_erasure_policy", "getErasureCodingPolicy"};
 
 // Operators.
 inline constexpr NameNodeMethod<wire::RefreshNodesRequest, wire::RefreshNodesReply> kRefreshNodes{60, "refresh_nodes",
@@ -126,6 +130,8 @@ inline constexpr NameNodeMethod<wire::BlockEventsRequest, wire::BlockEventsReply
 inline constexpr NameNodeMethod<wire::CommitRecoveryRequest, wire::CommitRecoveryReply> kCommitRecovery{54, "commit_recovery",
                                                                                                         ""};
 inline constexpr NameNodeMethod<wire::AwaitOrdersRequest, wire::AwaitOrdersReply> kAwaitOrders{55, "await_orders", ""};
+inline constexpr NameNodeMethod<wire::LocateStripeRequest, wire::LocateStripeReply> kLocateStripe{71, "locate_stripe", ""};
+inline constexpr NameNodeMethod<wire::CommitStripeRequest, wire::CommitStripeReply> kCommitStripe{72, "commit_stripe", ""};
 
 // All of them: the NameNode serves no other.
 template <const auto&... methods>
@@ -138,6 +144,7 @@ using NameNodeMethods =
                kGetXattrs, kSetQuota, kSnapshot, kListSnapshots, kSnapshotDiff, kExpunge, kSetUserQuota, kUserQuotas,
                kSetStoragePolicy, kSatisfyStoragePolicy, kCreateSymlink, kRenameAll, kRefreshNodes, kTellDataNode, kOpenFiles,
                kFindBlock, kMetaSave, kSettings, kRegister, kHeartbeat, kBlockReport, kBlockEvents, kCommitRecovery, kAwaitOrders,
-               kPrepareBackup, kRestoreInodes, kWatchPaths, kAwaitChanges, kAtomicChange, kAtomicComplete, kListVersions>;
+               kPrepareBackup, kRestoreInodes, kWatchPaths, kAwaitChanges, kAtomicChange, kAtomicComplete, kListVersions,
+               kSetErasurePolicy, kGetErasurePolicy, kLocateStripe, kCommitStripe>;
 
 }  // namespace tusk::dfs

@@ -333,6 +333,24 @@ struct SatisfyStoragePolicyRequest {
 }
 struct SatisfyStoragePolicyReply {}
 
+struct SetErasurePolicyRequest {
+  # Sets or removes a directory's own policy. Blocks are encoded, or get their replicas back, in the background.
+  # errors: notFound, notADirectory, permissionDenied, invalidArgument (no such policy), failedPrecondition (there is none to remove; a NameNode runs an earlier release)
+  caller @0 :Types.CallerId;
+  path @1 :Text;
+  policy @2 :Text;          # its name; empty: remove it
+}
+struct SetErasurePolicyReply {}
+
+struct GetErasurePolicyRequest {  # errors: notFound, permissionDenied
+  caller @0 :Types.CallerId;  # user only
+  path @1 :Text;
+}
+struct GetErasurePolicyReply {
+  code @0 :Types.ErasureCode;
+  directory @1 :Text;       # that it comes from; empty: there is no policy
+}
+
 struct CheckAccessRequest {  # errors: notFound, permissionDenied
   caller @0 :Types.CallerId;
   path @1 :Text;
@@ -518,6 +536,22 @@ struct ClusterReportReply {
   overReplicated @12 :UInt64;
   moving @13 :UInt64;           # blocks on their way to a less full node
   openFiles @14 :UInt64;
+  erasure @15 :Erasure;
+  struct Erasure {              # ErasureReport of erasure_code.h
+    policies @0 :UInt64;
+    stripes @1 :UInt64;
+    dataBytes @2 :UInt64;
+    parityBytes @3 :UInt64;
+    deletedBytes @4 :UInt64;
+    replicatedBytes @5 :UInt64;
+    encoding @6 :UInt64;
+    dissolving @7 :UInt64;
+    degraded @8 :UInt64;
+    lost @9 :UInt64;
+    margin @10 :Int8;
+    waitingBytes @11 :UInt64;
+    obstacle @12 :Text;
+  }
 }
 
 struct NodeAdminRequest {  # decommission, maintenance, back to service: kept in the namespace's state. errors: notFound (no such node; the message lists them)
@@ -631,6 +665,13 @@ struct FindBlockReply {
   replication @2 :UInt16;
   underConstruction @3 :Bool;
   replicas @4 :List(Replica);
+  struct Member {
+    block @0 :Types.Block;
+    deleted @1 :Bool;
+    holders @2 :List(Types.DataNode);  # live nodes with a good replica
+  }
+  stripe @5 :Types.StripeStatus;
+  members @6 :List(Member);   # of that stripe, the parity blocks last. For a member of no file, `path` is that of another member
 }
 
 struct MetaSaveRequest {  # superuser only

@@ -158,6 +158,17 @@ inline constexpr Setting<Millis> kDataTimeout{"dfs.data_timeout", Millis(20'000)
 inline constexpr Setting<Millis> kPeerSilence{
     "dfs.peer_silence", Millis(1'000),
     "A DataNode in a write pipeline has failed if it sends no keepalive for this long; it sends four in this time.", 20};
+inline constexpr auto kEcMinAge = Live(Setting<Millis>{
+    "ec.min_age", Millis(8ll * 24 * 3'600'000), "A file is erasure coded once it has not been modified for this long.", 0});
+inline constexpr auto kEcBandwidth = Live(Setting<Bytes>{
+    "ec.bandwidth", 50ull << 20, "Bytes per second that each DataNode may read to encode and verify stripes.", 1 << 20});
+inline constexpr auto kEcRepairDelay = Live(Setting<Millis>{
+    "ec.repair_delay", Millis(600'000), "How long a stripe that lacks a single block waits for that block's DataNode.", 0});
+inline constexpr auto kEcReclaimAfter = Live(Setting<Millis>{
+    "ec.reclaim_after", Millis(24 * 3'600'000), "How long a stripe may keep a deleted block before it is dissolved.", 0});
+inline constexpr auto kEcScanInterval =
+    Live(Setting<Millis>{"ec.scan_interval", Millis(60'000),
+                         "Pause between the NameNode's searches for blocks to encode and stripes to dissolve.", 100});
 
 inline constexpr const SettingInfo* kDfsSettings[] = {&kNameNodeAddress,
                                                       &kNameNodeOwnAddress,
@@ -231,6 +242,11 @@ inline constexpr const SettingInfo* kDfsSettings[] = {&kNameNodeAddress,
                                                       &kUmask,
                                                       &kClientTimeout,
                                                       &kDataTimeout,
-                                                      &kPeerSilence};
+                                                      &kPeerSilence,
+                                                      &kEcMinAge,
+                                                      &kEcBandwidth,
+                                                      &kEcRepairDelay,
+                                                      &kEcReclaimAfter,
+                                                      &kEcScanInterval};
 
 }  // namespace tusk::dfs

@@ -59,4 +59,18 @@ struct LocatedBlock {
   corrupt @3 :Bool;             # every known replica is corrupt
   token @4 :Data;               # right to use this block at its DataNodes (dfs/protocol/block_token.h)
   underConstruction @5 :Bool;   # being written: `length` is what the NameNode knows, replicas may have more (data_transfer.capnp, ReplicaQuery)
+  decoders @6 :UInt8;           # so many last `locations` have no replica and decode the block; clients need not know that
+  stripe @7 :StripeStatus;      # of an encoded block
+}
+
+struct ErasureCode {            # dfs/protocol/erasure_code.h explains this and the next
+  data @0 :UInt8;
+  parity @1 :UInt8;
+}
+
+struct StripeStatus {
+  id @0 :UInt64;
+  code @1 :ErasureCode;
+  margin @2 :Int8;
+  dissolving @3 :Bool;
 }

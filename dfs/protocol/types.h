@@ -9,6 +9,7 @@
 
 #include "common/base/strong_id.h"
 #include "common/base/units.h"
+#include "dfs/protocol/erasure_code.h"
 #include "dfs/protocol/storage_type.h"
 
 namespace tusk::dfs {
@@ -57,6 +58,9 @@ struct LocatedBlock {
   bool corrupt = false;
   bool under_construction = false;  // replicas may have more than block.length
   std::string token{};              // right to use it (block_token.h)
+  // Of an encoded block: nodes that have no replica, and serve it by decoding its stripe. They are the last choice.
+  std::vector<DataNodeInfo> decoders{};
+  StripeStatus stripe{};
 };
 
 struct FileStatus {

@@ -65,7 +65,7 @@ Result<proto::BlockOpResponse> ChecksumResponse(PipelineContext& context, const 
   const Block block = hadoop::FromProto(request.header().block());
   const proto::BlockChecksumOptions& options = request.block_checksum_options();
   if (options.stripe_length() != 0) return Status(Code::kUnimplemented, "Tusk has no checksums of striped blocks");
-  TUSK_ASSIGN(auto replica, OpenForClient(context, block));
+  TUSK_ASSIGN(auto replica, OpenOrDecode(context, block, hadoop::TokenOf(request.header().token()), block.length));
   TUSK_TRY(CheckRange(replica.block(), 0, block.length));
   proto::BlockOpResponse response = ResponseOf(OkStatus());
   proto::OpBlockChecksumResponse& checksum = *response.mutable_checksum_response();
@@ -86,7 +86,10 @@ Result<proto::BlockOpResponse> ChecksumResponse(PipelineContext& context, const 
 }  // namespace
 
 Status ServeClientRead(PipelineContext& context, ClientStream& stream, const proto::OpReadBlock& request) {
-  auto replica = OpenForClient(context, hadoop::FromProto(request.header().base_header().block()));
+  const proto::BaseHeader& header = request.header().base_header();
+  const Block block = hadoop::FromProto(header.block());
+  auto replica =
+      OpenOrDecode(context, block, hadoop::TokenOf(header.token()), request.offset() + std::min(request.len(), block.length));
   if (!replica.ok()) return WriteDelimited(stream, ResponseOf(replica.status()));
   const uint64_t stored = replica->block().length;
   const uint64_t offset = request.offset();

@@ -17,6 +17,7 @@
 #include "dfs/datanode/store/layout.h"
 #include "dfs/datanode/store/little_endian.h"
 #include "dfs/datanode/store/meta_file.h"
+#include "dfs/datanode/stripes/decoded_block.h"
 #include "dfs/protocol/convert.h"
 #include "dfs/protocol/md5_checksum.h"
 
@@ -62,6 +63,15 @@ Result<ReplicaReader> OpenForClient(PipelineContext& context, const Block& block
   return NotFound(BlockName(block) + " is here with the older generation " + std::to_string(replica.block().generation.value()));
 }
 
+Result<ReplicaReader> OpenOrDecode(PipelineContext& context, const Block& block, std::string_view token, uint64_t end) {
+  auto replica = OpenForClient(context, block);
+  // A replica that is just being rebuilt or copied here is shorter.
+  if (replica.ok() && replica->block().length >= block.length) return replica;
+  const auto rights = DecodeToken(token);
+  if (context.stripes == nullptr || !rights.ok() || (rights->modes & kDecodeAccess) == 0) return replica;
+  return LocateAndDecode(context, block, end);
+}
+
 void AdviseSequential(const ReplicaReader& replica, uint64_t begin, uint64_t end) {
   if (replica.data_fd() < 0 || end - begin <= kMaxPacketBytes) return;
   (void)::posix_fadvise(replica.data_fd(), static_cast<off_t>(replica.data_offset() + begin), static_cast<off_t>(end - begin),
@@ -98,9 +108,9 @@ Status SendReplicaBytes(PipelineContext& context, net::Socket& socket, ReplicaRe
   return OkStatus();
 }
 
-Status SendBlock(PipelineContext& context, net::Socket& socket, wire::ReadBlock::Reader request) {
+Status SendBlock(PipelineContext& context, net::Socket& socket, wire::ReadBlock::Reader request, std::string_view token) {
   const Block wanted = FromWire(request.getBlock());
-  auto replica = OpenForClient(context, wanted);
+  auto replica = OpenOrDecode(context, wanted, token, request.getOffset() + std::min(request.getLength(), wanted.length));
   if (!replica.ok()) return WriteErrorReply(socket, replica.status());
   const uint64_t length = replica->block().length;
   const uint32_t chunk = replica->chunk_bytes();
@@ -171,9 +181,9 @@ Result<Md5Sum> Md5Of(PipelineContext& context, ReplicaReader& replica, uint64_t 
   return md5.Finish();
 }
 
-Status SendChecksum(PipelineContext& context, net::Socket& socket, wire::BlockChecksum::Reader request) {
+Status SendChecksum(PipelineContext& context, net::Socket& socket, wire::BlockChecksum::Reader request, std::string_view token) {
   const Block wanted = FromWire(request.getBlock());
-  auto replica = OpenForClient(context, wanted);
+  auto replica = OpenOrDecode(context, wanted, token, wanted.length);
   if (!replica.ok()) return WriteErrorReply(socket, replica.status());
   capnp::MallocMessageBuilder message;
   auto reply = message.initRoot<wire::DataReply>();

@@ -12,15 +12,18 @@
 namespace tusk::dfs::datanode {
 
 // Ok: the connection is ready for the next request.
-Status SendBlock(PipelineContext& context, net::Socket& socket, wire::ReadBlock::Reader request);
+Status SendBlock(PipelineContext& context, net::Socket& socket, wire::ReadBlock::Reader request, std::string_view token);
 // BlockChecksum: the crc32c of the whole block, from the stored checksums; the MD5 of its crcs, from its data.
-Status SendChecksum(PipelineContext& context, net::Socket& socket, wire::BlockChecksum::Reader request);
+Status SendChecksum(PipelineContext& context, net::Socket& socket, wire::BlockChecksum::Reader request, std::string_view token);
 
 // The parts that Hadoop's protocol shares. Each reports the damage that it finds.
 
 // Opens a replica of the block's generation or, as HDFS does, of a later one: the client may have located the block before an
 // append or a pipeline recovery.
 Result<ReplicaReader> OpenForClient(PipelineContext& context, const Block& block);
+// Does the same for a reader. If this node has no whole replica and the token, which was checked, allows it, the block is decoded from
+// its stripe. The reader needs its bytes up to `end`.
+Result<ReplicaReader> OpenOrDecode(PipelineContext& context, const Block& block, std::string_view token, uint64_t end);
 // Lets the kernel read further ahead of sendfile.
 void AdviseSequential(const ReplicaReader& replica, uint64_t begin, uint64_t end);
 Status ReadStoredChecksums(PipelineContext& context, ReplicaReader& replica, uint64_t first_chunk, std::span<std::byte> out);

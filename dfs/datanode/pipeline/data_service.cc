@@ -82,8 +82,8 @@ Status ServeRequest(PipelineContext& context, net::Socket& socket, wire::DataReq
     case wire::DataRequest::WRITE:
       return Timed(context.metrics.write_seconds, [&] { return ReceiveBlock(context, socket, request.getWrite(), token); });
     case wire::DataRequest::READ:
-      return Timed(context.metrics.read_seconds, [&] { return SendBlock(context, socket, request.getRead()); });
-    case wire::DataRequest::CHECKSUM: return SendChecksum(context, socket, request.getChecksum());
+      return Timed(context.metrics.read_seconds, [&] { return SendBlock(context, socket, request.getRead(), token); });
+    case wire::DataRequest::CHECKSUM: return SendChecksum(context, socket, request.getChecksum(), token);
     case wire::DataRequest::OPEN: return SendReplicaFiles(context, socket, request.getOpen());
     case wire::DataRequest::REPLICA: return AnswerReplicaQuery(context, socket, request.getReplica());
     case wire::DataRequest::COPY: return ServeCopy(context, socket, request.getCopy(), token);

@@ -19,6 +19,8 @@
 
 namespace tusk::dfs::datanode {
 
+class StripePeers;
+
 struct PipelineContext {
   DataFolders& store;
   DataNodeMetrics& metrics;
@@ -32,7 +34,8 @@ struct PipelineContext {
   CopyPacer& pacer;
   PeerLatencies& latencies;
   SignsOfLife& signs;
-  uint32_t chunk_bytes;  // dfs.chunk_bytes, for the replicas of Hadoop's clients
+  uint32_t chunk_bytes;            // dfs.chunk_bytes, for the replicas of Hadoop's clients, and for parity
+  StripePeers* stripes = nullptr;  // null: the node decodes nothing
   std::unique_ptr<ActiveWrites> writes = std::make_unique<ActiveWrites>();
   std::unique_ptr<WriteHold> hold = std::make_unique<WriteHold>();
 };

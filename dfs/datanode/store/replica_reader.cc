@@ -31,10 +31,12 @@ Status ReplicaReader::Shorten(uint64_t length) {
 }
 
 Status ReplicaReader::ReadData(uint64_t offset, std::span<std::byte> out) {
+  if (computed_) return computed_->ReadData(offset, out);
   return storage::ReadExactly(*data_, data_offset_ + offset, out);
 }
 
 Status ReplicaReader::ReadChecksums(uint64_t first, std::span<std::byte> out) {
+  if (computed_) return computed_->ReadChecksums(first, out);
   TUSK_TRY(storage::ReadExactly(*meta_, meta_offset_ + 4 * first, out));
   if (unstored_ && unstored_->chunk >= first && unstored_->chunk - first < out.size() / 4) {
     StoreLe<uint32_t>(out.data() + 4 * (unstored_->chunk - first), unstored_->crc);

@@ -18,6 +18,15 @@ namespace tusk::dfs::datanode {
 
 class ReplicaReader {
  public:
+  // Gives the bytes and checksums of a replica that has no files, as ReadData and ReadChecksums do.
+  class Computed {
+   public:
+    virtual ~Computed() = default;
+    virtual Status ReadData(uint64_t offset, std::span<std::byte> out) = 0;
+    virtual Status ReadChecksums(uint64_t first, std::span<std::byte> out) = 0;
+  };
+  ReplicaReader(Block block, uint32_t chunk_bytes, std::shared_ptr<Computed> computed)
+      : block_(block), chunk_bytes_(chunk_bytes), computed_(std::move(computed)) {}
   // last_crc: of the last chunk, for a replica that is still growing (the file may hold the crc of a longer chunk by now).
   // The offsets: where the block and its checksums begin in their files, which of a packed replica are one and the same.
   ReplicaReader(Block block, uint32_t chunk_bytes, std::shared_ptr<storage::File> data, std::shared_ptr<storage::File> meta,
@@ -33,8 +42,8 @@ class ReplicaReader {
 
   const Block& block() const { return block_; }
   uint32_t chunk_bytes() const { return chunk_bytes_; }
-  int data_fd() const { return data_->fd(); }  // for sendfile, from data_offset() on; -1: use ReadData
-  int meta_fd() const { return meta_->fd(); }
+  int data_fd() const { return computed_ ? -1 : data_->fd(); }  // for sendfile, from data_offset() on; -1: use ReadData
+  int meta_fd() const { return computed_ ? -1 : meta_->fd(); }
   uint64_t data_offset() const { return data_offset_; }   // where the block begins in data_fd
   uint64_t meta_offset() const { return meta_offset_; }   // where its checksums begin in meta_fd
   bool growing() const { return last_crc_.has_value(); }  // the last chunk's checksum may change
@@ -54,13 +63,14 @@ class ReplicaReader {
   Block block_;
   uint32_t chunk_bytes_;
   std::shared_ptr<storage::File> data_, meta_;
+  std::shared_ptr<Computed> computed_;  // instead of the files
   std::optional<uint32_t> last_crc_;
   struct Unstored {
     uint64_t chunk = 0;
     uint32_t crc = 0;
   };
   std::optional<Unstored> unstored_;
-  uint64_t data_offset_, meta_offset_;
+  uint64_t data_offset_ = 0, meta_offset_ = 0;
 };
 
 }  // namespace tusk::dfs::datanode

@@ -75,6 +75,7 @@ std::optional<NodeIndex> ChooseMoveTarget(const MoveRequest& request, std::span<
     const size_t racks_after = others.size() + (others.contains(nodes[i].rack) ? 0 : 1);
     if (racks_after < std::min<size_t>(before.size(), 2)) continue;
     if (level_after(node, bytes) > level_after(source, -bytes)) continue;
+    if (request.allows && !request.allows(node)) continue;
     if (!best || view.levels[i] < view.levels[*best]) best = node;
   }
   return best;

@@ -11,6 +11,7 @@
 
 #include <cstdint>
 #include <deque>
+#include <functional>
 #include <map>
 #include <optional>
 #include <span>
@@ -44,8 +45,9 @@ BalanceView JudgeBalance(std::span<const BalanceNode> nodes, double threshold);
 struct MoveRequest {
   NodeIndex source = 0;
   uint64_t bytes = 0;
-  std::vector<NodeIndex> holders;  // of replicas, the source among them, and of those to come or to go
-  StorageType storage{};           // that the replica lies on: it moves to the same
+  std::vector<NodeIndex> holders;           // of replicas, the source among them, and of those to come or to go
+  StorageType storage{};                    // that the replica lies on: it moves to the same
+  std::function<bool(NodeIndex)> allows{};  // a further rule for the target, if there is one
 };
 // The emptiest node that may take this replica; nullopt: it stays.
 std::optional<NodeIndex> ChooseMoveTarget(const MoveRequest& request, std::span<const BalanceNode> nodes, const BalanceView& view,

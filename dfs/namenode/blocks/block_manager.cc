@@ -6,6 +6,7 @@
 #include <set>
 
 #include "common/base/try.h"
+#include "dfs/namenode/namespace/stripes.h"
 
 namespace tusk::dfs::namenode {
 
@@ -46,6 +47,7 @@ void BlockManager::Change(const Options& options) {
   options_.pending_timeout = options.pending_timeout;
   options_.unknown_grace = options.unknown_grace;
   options_.repair_bandwidth = options.repair_bandwidth;
+  options_.repair_delay = options.repair_delay;
 }
 
 BlockManager::~BlockManager() {
@@ -114,6 +116,27 @@ void BlockManager::Apply(const Effects& effects) {
         break;
       case BlockChange::Kind::kChanged: Changed(change); break;
       case BlockChange::Kind::kRemoved: Removed(change); break;
+    }
+  }
+  for (const StripeChange& change : effects.stripes) {
+    if (change.is_dropped) Dropped(change.stripe);
+    // The entry may have changed the stripe again.
+    if (const std::optional<Stripe> now = FindStripe(store_, change.stripe.id())) table_.PutStripe(*now);
+  }
+}
+
+void BlockManager::Load(const Stripe& stripe) {
+  table_.Trim();
+  table_.PutStripe(stripe);
+}
+
+void BlockManager::Dropped(const Stripe& stripe) {
+  for (const StripeMember& member : stripe.members) {
+    const Block& block = member.block;
+    if (!member.is_owned()) {
+      Removed({BlockChange::Kind::kRemoved, InodeId(), {block.id, block.generation, Generation(), block.length}, {}});
+    } else if (stripe.state != StripeState::kEncoding) {
+      table_.LeaveStripe(block.id);
     }
   }
 }
@@ -241,6 +264,7 @@ void BlockManager::Removed(const BlockChange& change) {
 bool BlockManager::HasEnough(BlockId id, const Block* expected) const {
   const BlockEntry* entry = table_.Find(id);
   if (entry == nullptr) return true;  // deleted meanwhile: the operation that waits will see it
+  if (entry->role != StripeRole::kNone && entry->safe) return true;
   auto live = static_cast<size_t>(
       std::count_if(entry->replicas.begin(), entry->replicas.end(), [this](NodeIndex node) { return nodes_[node].live; }));
   if (entry->state == BlockState::kOpen) {

@@ -97,6 +97,8 @@ class BlockManager {
   // Takes over the block map of the last run. False: there is none, Load() each block.
   bool Restore();
   void Load(InodeId inode, const BlockRecord& record);
+  // After all blocks are loaded. The leader also calls it now and then, to see whether new racks allow a better placement.
+  void Load(const Stripe& stripe);
   void Apply(const Effects& effects);
   // Whether min_replication good replicas are reported (or as many as the file wants). With `expected`, of the open block as its
   // writer describes it.
@@ -107,7 +109,7 @@ class BlockManager {
   Result<ReportRequest> Register(const DataNodeInfo& info, uint64_t instance, std::span<const uint64_t> digest = {},
                                  uint64_t message = 0);
   // Takes what the node says of its process when it registers.
-  void DescribeProgram(DataNodeId id, std::string version, int64_t started_ms, std::string directory = {});
+  void DescribeProgram(DataNodeId id, std::string version, int64_t started_ms, std::string directory = {}, bool decodes = true);
   // False: the node must register (unknown, another instance, or dead).
   bool Contact(DataNodeId id, uint64_t instance);
   // False: a message that was overtaken by a later one of the node, to be passed over. 0: it has no number.
@@ -155,6 +157,7 @@ class BlockManager {
 
  private:
   void Removed(const BlockChange& change);
+  void Dropped(const Stripe& stripe);
   void Changed(const BlockChange& change);
   void Reopened(const BlockChange& change);
   void Finish(BlockId id, OpenBlock open);
@@ -166,15 +169,19 @@ class BlockManager {
   void Damaged(NodeIndex node, const Block& replica);
   void AddCorrupt(NodeIndex node, BlockId id);
   void FindDead();
-  bool Settled(const BlockEntry& entry) const;
   void DeclareDead(NodeIndex index);
   void RetirePredecessors(NodeIndex index);
   void Plan();
+  // These two return whether they have ordered copies.
+  bool PlanBlocks();
+  bool PlanMembers();
+  void Invalidate(const InvalidateDecision& invalidate);
   void PlanRepairs();
   void DropOrders();
   bool IsTakingOver();
 
   BlockId next_to_repair_;
+  bool plans_members_first_ = false;
   bool leads_ = true;
   bool leader_started_ = false;
   const TimePoint created_ = clock_.Now();

@@ -19,6 +19,7 @@ struct BlockOptions {
   double balance_threshold = 10;                                  // percent
   bool balance = true;
   uint64_t seed = 0;
+  std::chrono::milliseconds repair_delay{600'000};  // ec.repair_delay
 };
 
 }  // namespace tusk::dfs::namenode

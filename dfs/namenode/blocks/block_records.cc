@@ -138,6 +138,9 @@ std::string Encode(const StoredBlock& block) {
   }
   WriteNodes(block.replicas, &out);
   if (!block.corrupt.empty()) WriteNodes(block.corrupt, &out);
+  if (block.role == StripeRole::kNone) return out.Take();
+  out.Number(static_cast<uint8_t>(block.role));
+  out.Signed(block.stripe_offset);
   return out.Take();
 }
 
@@ -165,6 +168,12 @@ std::optional<StoredBlock> DecodeStoredBlock(std::string_view bytes) {
   } else {
     ReadNodes(&in, &block.replicas);
     if ((head & kCorruptBit) != 0) ReadNodes(&in, &block.corrupt);
+    if (in.ok() && !in.AtEnd()) {
+      const uint64_t role = in.Number();
+      if (role == 0 || role > static_cast<uint8_t>(StripeRole::kUnverified)) return std::nullopt;
+      block.role = static_cast<StripeRole>(role);
+      block.stripe_offset = in.Signed();
+    }
   }
   if (!in.AtEnd()) return std::nullopt;
   return block;
@@ -182,6 +191,9 @@ std::string Encode(const BlockCounts& counts) {
   out.Number(counts.min_replication);
   out.Number(counts.highest.value());
   for (const uint64_t blocks : counts.by_degree) out.Number(blocks);
+  if (counts.stripes() == 0) return out.Take();
+  for (const uint64_t stripes : counts.stripes_by_margin) out.Number(stripes);
+  out.Number(counts.degraded_stripes);
   return out.Take();
 }
 
@@ -198,6 +210,10 @@ std::optional<BlockCounts> DecodeBlockCounts(std::string_view bytes) {
   counts.min_replication = static_cast<uint32_t>(in.Number());
   counts.highest = BlockId(in.Number());
   for (uint64_t& blocks : counts.by_degree) blocks = in.Number();
+  if (in.ok() && !in.AtEnd()) {
+    for (uint64_t& stripes : counts.stripes_by_margin) stripes = in.Number();
+    counts.degraded_stripes = in.Number();
+  }
   if (!in.AtEnd()) return std::nullopt;
   return counts;
 }

@@ -16,6 +16,7 @@
 #include <array>
 #include <boost/container/small_vector.hpp>
 #include <cstdint>
+#include <numeric>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -28,6 +29,15 @@
 namespace tusk::dfs::namenode {
 
 enum class BlockState : uint8_t { kOpen, kMissing, kUnder, kOk, kOver };
+
+// What a block is to its stripe. Stored: values are only ever added.
+enum class StripeRole : uint8_t {
+  kNone,
+  kEncoded,     // a block of a file in an active stripe: it needs one replica
+  kReturning,   // a block of a file in a dissolving stripe: it needs its file's replicas
+  kAuxiliary,   // parity, or a deleted block: it needs one replica, and is not counted as a block
+  kUnverified,  // parity of a stripe that is not committed: it needs nothing
+};
 
 // A block that is being written.
 struct OpenBlock {
@@ -60,6 +70,8 @@ struct StoredBlock {
   boost::container::small_vector<NodeIndex, 4> replicas;
   std::vector<NodeIndex> corrupt{};
   OpenBlock open{};  // when kOpen
+  StripeRole role = StripeRole::kNone;
+  int64_t stripe_offset = 0;  // its stripe's id minus its own
   bool operator==(const StoredBlock&) const = default;
 };
 
@@ -71,10 +83,15 @@ struct BlockCounts {
   uint64_t under = 0;
   uint64_t over = 0;
   uint64_t corrupt_replicas = 0;
-  // Finished blocks with 0, 1, 2 ... readable replicas; the last: with this many or more.
+  // Finished blocks with 0, 1, 2 ... readable replicas; the last: with this many or more. For an encoded block,
+  // this is the number of failures that would lose it.
   std::array<uint64_t, kDegrees> by_degree{};
   BlockId highest;               // no block has a higher id
   uint32_t min_replication = 1;  // that `safe` was counted with; only earlier versions stored more than 1
+  // Committed stripes by their margin (StripeStatus), from -1 on, and those that can be decoded but lack some of their margin.
+  std::array<uint64_t, kMaxParity + 2> stripes_by_margin{};
+  uint64_t degraded_stripes = 0;
+  uint64_t stripes() const { return std::accumulate(stripes_by_margin.begin(), stripes_by_margin.end(), uint64_t{0}); }
   bool operator==(const BlockCounts&) const = default;
 };
 

@@ -93,12 +93,13 @@ void BlockManager::RetirePredecessors(NodeIndex index) {
   }
 }
 
-void BlockManager::DescribeProgram(DataNodeId id, std::string version, int64_t started_ms, std::string directory) {
+void BlockManager::DescribeProgram(DataNodeId id, std::string version, int64_t started_ms, std::string directory, bool decodes) {
   const auto index = nodes_.Find(id);
   if (!index) return;
   nodes_[*index].version = std::move(version);
   nodes_[*index].started_ms = started_ms;
   nodes_[*index].directory = std::move(directory);
+  nodes_[*index].decodes = decodes;
 }
 
 bool BlockManager::Contact(DataNodeId id, uint64_t instance) {
@@ -215,7 +216,7 @@ void BlockManager::JudgeUnfinished(NodeIndex index, const std::vector<Block>& un
       judged.open = entry->state == BlockState::kOpen;
       judged.block_generation = entry->generation;
       for (const NodeIndex node : entry->replicas) judged.readable += nodes_[node].live && node != index ? 1 : 0;
-      judged.expected = entry->expected;
+      judged.expected = entry->wanted();
       const auto pending = table_.pending.find(replica.id);
       judged.being_copied =
           pending != table_.pending.end() &&

@@ -20,6 +20,16 @@ void TakeRound(const std::set<BlockId>& queue, BlockId* next, size_t limit, std:
   *next = it == queue.end() ? BlockId() : *it;
 }
 
+// A share is kept for each queue, or urgent ids that cannot be served would stop the others.
+std::vector<BlockId> TakeByUrgency(std::span<const std::set<BlockId>> queues, std::span<BlockId> next, size_t limit) {
+  std::vector<BlockId> ids;
+  for (size_t i = 0; i < queues.size(); ++i) {
+    const size_t left = limit - std::min(limit, ids.size());
+    TakeRound(queues[i], &next[i], std::max(left, limit / 4), &ids);
+  }
+  return ids;
+}
+
 }  // namespace
 
 bool BlockTable::Load() {
@@ -60,6 +70,8 @@ BlockEntry BlockTable::Decode(BlockId id, std::string_view bytes) {
   entry.degree = stored->degree;
   entry.counted = stored->state != BlockState::kOpen;
   entry.replicas = std::move(stored->replicas);
+  entry.role = stored->role;
+  if (entry.role != StripeRole::kNone) entry.stripe = BlockId(id.value() + static_cast<uint64_t>(stored->stripe_offset));
   for (size_t i = 0; i < copies_.size(); ++i) {
     if (copies_[i].contains(id)) entry.queue = static_cast<int8_t>(i);
   }
@@ -106,9 +118,14 @@ void BlockTable::Count(BlockEntry& entry, int64_t by) {
   if (by < 0 && !entry.counted) return;
   entry.counted = by > 0;
   const auto add = static_cast<uint64_t>(by);
-  counts_.blocks += add;
-  counts_.by_degree[entry.degree] += add;
-  if (entry.safe) counts_.safe += add;
+  if (entry.role != StripeRole::kAuxiliary && entry.role != StripeRole::kUnverified) {
+    counts_.blocks += add;
+    counts_.by_degree[entry.degree] += add;
+    if (entry.safe) counts_.safe += add;
+  } else if (entry.role == StripeRole::kAuxiliary && entry.id == entry.stripe) {
+    counts_.stripes_by_margin.at(entry.degree) += add;
+    if (entry.degree > 0 && !entry.safe) counts_.degraded_stripes += add;
+  }
   switch (entry.state) {
     case BlockState::kMissing: counts_.missing += add; break;
     case BlockState::kUnder: counts_.under += add; break;
@@ -118,19 +135,24 @@ void BlockTable::Count(BlockEntry& entry, int64_t by) {
   }
 }
 
+void BlockTable::Classify(BlockEntry& entry) const {
+  const ReplicaTally tally = TallyOf(entry);
+  const size_t live = tally.readable();
+  entry.safe = live > 0;  // Safe mode must not wait for a second replica, because it prevents making one.
+  entry.degree = static_cast<uint8_t>(std::min(live, BlockCounts::kDegrees - 1));
+  entry.state = live == 0                           ? BlockState::kMissing
+                : tally.Wanted(entry.wanted()) > 0  ? BlockState::kUnder
+                : tally.Surplus(entry.wanted()) > 0 ? BlockState::kOver
+                                                    : BlockState::kOk;
+}
+
 void BlockTable::Refresh(BlockId id) {
   BlockEntry* entry = Find(id);
   if (entry == nullptr) return;
+  if (entry->role != StripeRole::kNone) return RefreshStripe(entry->stripe);
   Count(*entry, -1);
   if (entry->state != BlockState::kOpen) {
-    const ReplicaTally tally = TallyOf(*entry);
-    const size_t live = tally.readable();
-    entry->safe = live > 0;  // Safe mode must not wait for a second replica, because it prevents making one.
-    entry->degree = static_cast<uint8_t>(std::min(live, BlockCounts::kDegrees - 1));
-    entry->state = live == 0                            ? BlockState::kMissing
-                   : tally.Wanted(entry->expected) > 0  ? BlockState::kUnder
-                   : tally.Surplus(entry->expected) > 0 ? BlockState::kOver
-                                                        : BlockState::kOk;
+    Classify(*entry);
     Count(*entry, 1);
   }
   Write(*entry);
@@ -147,6 +169,8 @@ void BlockTable::Write(const BlockEntry& entry) {
   stored.safe = entry.safe;
   stored.degree = entry.degree;
   stored.replicas = entry.replicas;
+  stored.role = entry.role;
+  if (entry.role != StripeRole::kNone) stored.stripe_offset = static_cast<int64_t>(entry.stripe.value() - entry.id.value());
   if (entry.state == BlockState::kOpen) {
     if (const auto it = open.find(entry.id); it != open.end()) stored.open = it->second;
   } else if (const auto it = corrupt.find(entry.id); it != corrupt.end()) {
@@ -165,6 +189,9 @@ void BlockTable::Write(const BlockEntry& entry) {
 void BlockTable::Queue(BlockEntry& entry) {
   const ReplicaTally tally = TallyOf(entry);
   const size_t live = tally.readable();
+  // The stripe's planner looks after its members, except that a returning one is copied like any block.
+  const bool is_member = entry.role != StripeRole::kNone;
+  if (is_member && (entry.role != StripeRole::kReturning || live == 0)) return SetQueues(entry, -1, false);
   int8_t queue = -1;
   if (entry.state == BlockState::kUnder) {
     const auto it = pending.find(entry.id);
@@ -172,12 +199,11 @@ void BlockTable::Queue(BlockEntry& entry) {
     if (coming < tally.Wanted(entry.expected)) {
       queue = live == 1 || tally.in_service == 0 ? 0 : tally.in_service * 3 < entry.expected ? 1 : 2;
     }
-  } else if (entry.state == BlockState::kOk && entry.expected > 1 && racks_ > 1 && tally.absent == 0 && OnOneRack(entry) &&
-             !pending.contains(entry.id)) {
+  } else if (entry.state == BlockState::kOk && tally.absent == 0 && LacksSecondRack(entry) && !pending.contains(entry.id)) {
     queue = 3;
   }
   const bool bad_one = entry.state != BlockState::kOpen && live > 0 && corrupt.contains(entry.id);
-  SetQueues(entry, queue, entry.state == BlockState::kOver || bad_one);
+  SetQueues(entry, queue, !is_member && (entry.state == BlockState::kOver || bad_one));
 }
 
 void BlockTable::SetQueues(BlockEntry& entry, int8_t queue, bool surplus) {
@@ -223,6 +249,9 @@ bool BlockTable::OnOneRack(const BlockEntry& entry) const {
 bool BlockTable::SetNode(NodeIndex node, Duty duty, uint16_t rack) {
   if (node >= places_.size()) places_.resize(node + size_t{1});
   const bool changed = places_[node].duty != duty || places_[node].rack != rack;
+  if (rack >= serving_by_rack_.size()) serving_by_rack_.resize(rack + size_t{1});
+  if (places_[node].duty == Duty::kInService) --serving_by_rack_[places_[node].rack];
+  if (duty == Duty::kInService) ++serving_by_rack_[rack];
   places_[node] = {duty, rack};
   return changed;
 }
@@ -230,7 +259,7 @@ bool BlockTable::SetNode(NodeIndex node, Duty duty, uint16_t rack) {
 void BlockTable::StartQueues() {
   if (queues_started_) return;
   queues_started_ = true;
-  left_out_ = counts_.under + counts_.over + counts_.corrupt_replicas > 0;
+  left_out_ = counts_.under + counts_.over + counts_.corrupt_replicas + counts_.stripes() > 0;
 }
 
 bool BlockTable::Refill(size_t limit) {
@@ -265,7 +294,8 @@ bool BlockTable::Refill(size_t limit) {
   for (const auto& [id, bytes] : found) {
     BlockEntry decoded;
     const bool known = young_.contains(id) || old_.contains(id);
-    Queue(known ? *Find(id) : (decoded = Decode(id, bytes)));
+    BlockEntry& entry = known ? *Find(id) : (decoded = Decode(id, bytes));
+    entry.id == entry.stripe ? RefreshStripe(id) : Queue(entry);
   }
   refilling_ = stopped;
   return refilling_;
@@ -276,6 +306,7 @@ void BlockTable::Erase(BlockId id) {
   if (entry == nullptr) return;
   Count(*entry, -1);
   SetQueues(*entry, -1, false);
+  if (entry->stripe == id) SetStripeQueue(id, std::nullopt);
   if (const auto it = corrupt.find(id); it != corrupt.end()) {
     counts_.corrupt_replicas -= it->second.size();
     corrupt.erase(it);
@@ -286,15 +317,9 @@ void BlockTable::Erase(BlockId id) {
   young_.erase(id);
 }
 
-std::vector<BlockId> BlockTable::NextForCopies(size_t limit) {
-  std::vector<BlockId> ids;
-  for (size_t i = 0; i < copies_.size(); ++i) {
-    // A share is kept for each queue, or urgent blocks that cannot be copied would stop the others.
-    const size_t left = limit - std::min(limit, ids.size());
-    TakeRound(copies_[i], &copies_next_[i], std::max(left, limit / 4), &ids);
-  }
-  return ids;
-}
+std::vector<BlockId> BlockTable::NextForCopies(size_t limit) { return TakeByUrgency(copies_, copies_next_, limit); }
+
+std::vector<BlockId> BlockTable::NextStripes(size_t limit) { return TakeByUrgency(stripes_, stripes_next_, limit); }
 
 std::vector<BlockId> BlockTable::NextForDeletions(size_t limit) {
   std::vector<BlockId> ids;

@@ -6,7 +6,7 @@
 // nodes that are dead: what
 //             they count for is said by the node's duty (SetNode). A node is in at most one of replicas and corrupt. The counters
 //             are the sum of what the entries' state, safe and degree say (Refresh after each change of an entry; after SetNode,
-//             of the blocks of that node).
+//             of the blocks of that node). The members of a stripe are counted together (stripe_counts.cc).
 // Thread:     namespace loop.
 // Recovery:   entries and counters as of the last flush, then the log's entries again, then digests and reports of DataNodes.
 #pragma once
@@ -15,11 +15,13 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <span>
 #include <unordered_map>
 #include <vector>
 
 #include "common/base/clock.h"
 #include "dfs/namenode/blocks/block_records.h"
+#include "dfs/namenode/blocks/stripe_placement.h"
 #include "dfs/namenode/namespace/state_store.h"
 #include "dfs/namenode/records/records.h"
 
@@ -38,6 +40,12 @@ struct BlockEntry {
   bool counted = false;         // in the counters
   int8_t queue = -1;            // of copies: 0 (most urgent) .. 3; -1: none
   bool surplus_queued = false;  // for deletions
+  // The degree of an auxiliary member is its stripe's margin plus one, and it is safe while the stripe has its whole margin.
+  StripeRole role = StripeRole::kNone;
+  BlockId stripe;
+
+  // How many replicas it needs.
+  uint16_t wanted() const { return role == StripeRole::kNone || role == StripeRole::kReturning ? expected : 1; }
 };
 
 struct PendingCopy {
@@ -96,6 +104,28 @@ class BlockTable {
   // Blocks that wait for copies, by urgency; what is left out of a full queue is not in it.
   const std::array<std::set<BlockId>, 4>& copy_queues() const { return copies_; }
 
+  // --- Stripes (stripe_counts.cc)
+  // Takes over a stripe that is new or has changed. Its data blocks are in the table already.
+  void PutStripe(const Stripe& stripe);
+  // The stripe is gone, and this block of a file needs its own replicas again.
+  void LeaveStripe(BlockId id);
+  std::optional<Stripe> StripeOf(const BlockEntry& entry) const;
+  StripeStatus StatusOf(const Stripe& stripe) const;
+  // Whether the block is in an active stripe, and so stays a member at least until two more entries are applied.
+  bool StaysEncoded(BlockId id) const;
+  // Whether this member keeps a node that holds it from being decommissioned, or from going into maintenance.
+  bool HoldsBack(const BlockEntry& member, NodeOrder order) const;
+  // Returns where the members lie, if each has exactly one replica, on a node of its own, and none is being copied.
+  std::optional<Keepers> KeepersAtRest(const Stripe& stripe) const;
+  // Up to `limit` stripes that need work, as NextForCopies.
+  std::vector<BlockId> NextStripes(size_t limit);
+  // How many members of a stripe the nodes in service can hold (stripe_placement.h).
+  size_t RoomFor(ErasureCode code) const { return RoomForMembers(code, serving_by_rack_); }
+  size_t PerRack(ErasureCode code) const { return MembersPerRack(code, racks_); }
+  Site SiteOf(NodeIndex node) const { return {node, node < places_.size() ? places_[node].rack : uint16_t{0}}; }
+  // Whether it should have replicas in two racks, and has not.
+  bool LacksSecondRack(const BlockEntry& entry) const { return entry.expected > 1 && racks_ > 1 && OnOneRack(entry); }
+
   const BlockCounts& counts() const { return counts_; }
   uint64_t CorruptReplicas() const { return counts_.corrupt_replicas; }
 
@@ -106,6 +136,12 @@ class BlockTable {
  private:
   using Entries = std::unordered_map<BlockId, BlockEntry>;
   void Count(BlockEntry& entry, int64_t by);
+  void Classify(BlockEntry& entry) const;
+  void RefreshStripe(BlockId id);
+  void ClassifyMembers(const Stripe& stripe, std::span<BlockEntry* const> members) const;
+  void QueueStripe(const Stripe& stripe, std::span<BlockEntry* const> members);
+  void SetStripeQueue(BlockId id, std::optional<size_t> queue);
+  MemberSites SitesOf(const Stripe& stripe, bool (*includes)(Duty)) const;
   void Write(const BlockEntry& entry);
   void Queue(BlockEntry& entry);
   void SetQueues(BlockEntry& entry, int8_t queue, bool surplus);
@@ -122,12 +158,16 @@ class BlockTable {
     uint16_t rack = 0;
   };
   std::vector<Place> places_;  // by NodeIndex
+  std::vector<size_t> serving_by_rack_;
   size_t racks_ = 1;
   // One readable replica; fewer than a third; too few; enough, but all on one rack.
   std::array<std::set<BlockId>, 4> copies_;
   std::array<BlockId, 4> copies_next_;
   std::set<BlockId> deletions_;
   BlockId deletions_next_;
+  // Stripes that lack several members; that lack one; that only have surplus, corrupt or misplaced replicas.
+  std::array<std::set<BlockId>, 3> stripes_;
+  std::array<BlockId, 3> stripes_next_;
   bool left_out_ = false;  // a queue was full
   bool refilling_ = false;
   BlockId refill_after_;

@@ -11,6 +11,8 @@ namespace {
 
 // What one stream may have in hand: enough that a node is busy until its next heartbeat brings more.
 constexpr uint64_t kStreamBytes = 256 << 20;
+// Bytes per second that even a busy node reads for its rebuilds.
+constexpr uint64_t kSlowRebuild = 32 << 20;
 // How long the end of a client's pipeline may take to be reported by all its nodes before copies are planned.
 constexpr std::chrono::seconds kPipelineSettles{5};
 
@@ -50,6 +52,26 @@ void CopiesUnderWay::BeginRepair(const RepairDecision& repair) {
   orders_.Give(repair.node, std::move(order));
   table_.pending[repair.block.id] = {{repair.node}, clock_.Now() + options_.pending_timeout, true, repair.node, cost};
   table_.Refresh(repair.block.id);
+}
+
+void CopiesUnderWay::BeginRebuild(const RebuildDecision& rebuild, StripeLayout stripe) {
+  const NodeIndex index = rebuild.target.node;
+  const uint64_t cost = RebuildCost(stripe.code, rebuild.block.length);
+  NodeCommand order{.kind = NodeCommand::Kind::kCoding, .block = rebuild.block, .task = CodingTask::REBUILD};
+  order.block.storage = rebuild.target.storage;
+  order.bytes_per_second = options_.repair_bandwidth;
+  order.member = static_cast<uint8_t>(std::ranges::find(stripe.members, rebuild.block, &StripeLayout::Member::block) -
+                                      stripe.members.begin());
+  order.stripe = std::move(stripe);
+  Node& node = nodes_[index];
+  node.sending += cost;
+  node.receiving += cost;
+  VLOG(1) << observe::kDebug << node.info.name << " rebuilds block " << rebuild.block.id << " from its stripe";
+  orders_.Give(index, std::move(order));
+  const std::chrono::seconds queued(
+      node.receiving / std::min(options_.repair_bandwidth == 0 ? kSlowRebuild : options_.repair_bandwidth, kSlowRebuild));
+  table_.pending[rebuild.block.id] = {{index}, clock_.Now() + options_.pending_timeout + queued, true, index, cost};
+  table_.Refresh(rebuild.block.id);
 }
 
 void CopiesUnderWay::Expect(BlockId id, std::vector<NodeIndex> targets) {

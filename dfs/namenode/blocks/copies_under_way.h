@@ -15,7 +15,7 @@
 #include "dfs/namenode/blocks/block_table.h"
 #include "dfs/namenode/blocks/node_orders.h"
 #include "dfs/namenode/blocks/node_table.h"
-#include "dfs/namenode/blocks/replication_planner.h"
+#include "dfs/namenode/blocks/stripe_planner.h"
 
 namespace tusk::dfs::namenode {
 
@@ -28,6 +28,8 @@ class CopiesUnderWay {
   void Begin(const TransferDecision& copy, uint64_t bytes_per_second, bool move);
   // A repair counts as a copy from its node to itself.
   void BeginRepair(const RepairDecision& repair);
+  // So does a rebuild.
+  void BeginRebuild(const RebuildDecision& rebuild, StripeLayout stripe);
   // Replicas of a block whose writer has ended: these nodes will report them in a moment.
   void Expect(BlockId id, std::vector<NodeIndex> targets);
 

@@ -70,6 +70,15 @@ void BlockingFigures::Add(NodeOrder order, InodeId file, uint64_t length, uint16
   starved_wants = static_cast<uint16_t>(wants);
 }
 
+void BlockingFigures::AddMember(uint64_t length, bool is_missing, ErasureCode starved) {
+  ++blocks;
+  bytes += length;
+  if (is_missing) ++missing;
+  if (!starved.encodes()) return;
+  ++starved_members;
+  starved_code = starved;
+}
+
 void ProgressEstimate::Add(TimePoint now, uint64_t bytes) {
   samples_.push_back({now, bytes});
   while (samples_.size() > 2 && now - samples_.front().at > kRateWindow) samples_.pop_front();
@@ -93,6 +102,12 @@ std::string BlockedBy(const BlockingFigures& figures, const std::string& path, s
     add(Count(figures.starved_blocks, "block") + " of " + path + (figures.starved_blocks == 1 ? " needs " : " need ") +
         Count(figures.starved_wants, "node") + "; " + std::to_string(nodes_in_service) +
         (nodes_in_service == 1 ? " is" : " are") + " in service");
+  }
+  if (figures.starved_members > 0) {
+    const ErasureCode code = figures.starved_code;
+    add("no node can take " + Count(figures.starved_members, "erasure-coded block") + ": " + Name(code) + " needs " +
+        Count(code.members(), "node") + ", at most " + std::to_string(code.parity) +
+        " of them in each of several racks; add a node, or remove the policy");
   }
   if (figures.missing > 0) add(Count(figures.missing, "block") + " cannot be copied: no live node has a replica");
   if (figures.open > 0) {

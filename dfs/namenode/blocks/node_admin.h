@@ -36,7 +36,12 @@ struct BlockingFigures {
   InodeId starved_file;
   uint64_t starved_blocks = 0;
   uint16_t starved_wants = 0;
+  // Members of stripes for which the nodes in service are too few, or in too few racks, and the code of one of them.
+  uint64_t starved_members = 0;
+  ErasureCode starved_code{};
 
+  // `starved` is kReplicated if the member can be placed.
+  void AddMember(uint64_t length, bool is_missing, ErasureCode starved);
   void Add(NodeOrder order, InodeId file, uint64_t length, uint16_t expected, const ReplicaTally& tally, size_t nodes_in_service);
   bool none() const { return blocks == 0 && open == 0; }
 };

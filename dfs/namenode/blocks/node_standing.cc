@@ -11,6 +11,8 @@ namespace {
 
 constexpr size_t kWalkedPerTick = 5'000;
 constexpr size_t kWalkedAtOnce = 1'000;
+// Recounting a member of a stripe recounts the others too.
+constexpr size_t kWeightOfMember = 8;
 constexpr int kLateHeartbeats = 3;
 // Where heartbeats are faster, a busy machine must not look like a silent one.
 constexpr std::chrono::milliseconds kShortestHeartbeat{1000};
@@ -26,6 +28,13 @@ void NodeStanding::Restore(NodeIndex node, const NodeRecord& record) {
 bool NodeStanding::Silent(NodeIndex node) const {
   return !nodes_[node].live ||
          clock_.Now() - nodes_[node].last_contact > kLateHeartbeats * std::max(options_.heartbeat, kShortestHeartbeat);
+}
+
+bool NodeStanding::MayReturnSoon(NodeIndex index) const {
+  const Node& node = nodes_[index];
+  if (node.live || node.order == NodeOrder::kDecommission) return false;
+  if (node.order == NodeOrder::kMaintenance) return true;
+  return clock_.Now() - node.last_contact < options_.repair_delay && !nodes_.IsReplaced(index);
 }
 
 void NodeStanding::SetOrder(DataNodeId id, const NodeAdminRecord& record) {
@@ -119,8 +128,9 @@ void NodeStanding::WalkSome(size_t replicas) {
       waiting_at_.erase(pass_->node);
     }
     table_.Trim();
-    const auto ids = nodes_[pass_->node].replicas.Next(&pass_->position, std::min(left, kWalkedAtOnce));
-    left -= std::max<size_t>(ids.size(), 1);
+    const size_t weight = table_.counts().stripes() > 0 ? kWeightOfMember : 1;
+    const auto ids = nodes_[pass_->node].replicas.Next(&pass_->position, (std::min(left, kWalkedAtOnce) + weight - 1) / weight);
+    left -= std::min(left, std::max<size_t>(ids.size(), 1) * weight);
     for (const BlockId id : ids) Look(id, in_service);
     if (pass_->position.bucket < kInventoryBuckets) continue;
     EndPass();
@@ -135,7 +145,14 @@ void NodeStanding::Look(BlockId id, size_t in_service) {
   table_.Refresh(id);
   const Node& node = nodes_[pass_->node];
   if (std::find(entry->replicas.begin(), entry->replicas.end(), pass_->node) == entry->replicas.end()) return;
-  pass_->figures.Add(node.order, entry->inode, entry->length, entry->expected, table_.TallyOf(*entry), in_service);
+  if (entry->role == StripeRole::kNone || entry->role == StripeRole::kReturning) {
+    pass_->figures.Add(node.order, entry->inode, entry->length, entry->expected, table_.TallyOf(*entry), in_service);
+  } else if (table_.HoldsBack(*entry, node.order)) {
+    const ErasureCode code = table_.StripeOf(*entry)->code;
+    const size_t needed = node.order == NodeOrder::kMaintenance ? code.data : code.members();
+    pass_->figures.AddMember(entry->length, entry->state == BlockState::kMissing,
+                             table_.RoomFor(code) < needed ? code : kReplicated);
+  }
 }
 
 // Replicas that are damaged, or on a disk that is out of use, are not among a node's replicas. They may be all that is left.

@@ -39,6 +39,8 @@ class NodeStanding {
   // How a node has seen another one below it in pipelines.
   void PeerView(DataNodeId seen, uint32_t packets, uint32_t median_micros);
   bool Silent(NodeIndex node) const;  // its heartbeats are late
+  // Whether it is down for less than ec.repair_delay, or for maintenance, and nobody has given it up.
+  bool MayReturnSoon(NodeIndex node) const;
 
   void Update(NodeIndex node);  // after a change of its order, life or rack
   void Save(NodeIndex node);    // after another change of what is known of it

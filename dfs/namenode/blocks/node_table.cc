@@ -51,16 +51,20 @@ size_t NodeTable::live() const {
   return static_cast<size_t>(std::count_if(nodes_.begin(), nodes_.end(), [](const auto& node) { return node->live; }));
 }
 
+bool NodeTable::IsReplaced(NodeIndex index) const {
+  const Node& node = *nodes_[index];
+  const auto has_its_place = [&](NodeIndex other) {
+    const Node& successor = *nodes_[other];
+    const bool has_its_socket = !node.info.local_socket.empty() && successor.info.local_socket == node.info.local_socket;
+    return (successor.live || other > index) && (successor.info.data_port == node.info.data_port || has_its_socket);
+  };
+  return !node.live && std::ranges::any_of(OnHost(node.info.host), has_its_place);
+}
+
 std::vector<NodeIndex> NodeTable::Listed() const {
   std::vector<NodeIndex> listed;
   for (size_t i = 0; i < nodes_.size(); ++i) {
-    const Node& node = *nodes_[i];
-    const auto has_its_place = [&](NodeIndex other) {
-      const Node& successor = *nodes_[other];
-      const bool has_its_socket = !node.info.local_socket.empty() && successor.info.local_socket == node.info.local_socket;
-      return (successor.live || other > i) && (successor.info.data_port == node.info.data_port || has_its_socket);
-    };
-    if (node.live || std::ranges::none_of(OnHost(node.info.host), has_its_place)) listed.push_back(static_cast<NodeIndex>(i));
+    if (!IsReplaced(static_cast<NodeIndex>(i))) listed.push_back(static_cast<NodeIndex>(i));
   }
   return listed;
 }

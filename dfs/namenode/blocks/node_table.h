@@ -21,6 +21,7 @@
 #include "dfs/namenode/blocks/inventory.h"
 #include "dfs/namenode/blocks/node_admin.h"
 #include "dfs/namenode/blocks/placement.h"
+#include "dfs/protocol/stripe_layout.h"
 #include "dfs/protocol/types.h"
 
 namespace tusk::dfs::namenode {
@@ -51,6 +52,8 @@ struct NodeStorage {
 };
 NodeStorage StorageOf(const NodeFigures& figures);
 
+using CodingTask = wire::Command::Coding::Task;
+
 // An order for a DataNode, to be taken along in the next reply.
 struct NodeCommand {
   enum class Kind {
@@ -66,7 +69,8 @@ struct NodeCommand {
     kRelocate,
     kProbe,
     kInterrupt,
-    kRepair
+    kRepair,
+    kCoding
   };
   Kind kind = Kind::kRegister;
   Block block{};                          // kTransfer, kRepair, kInterrupt, kRelocate (to block.storage)
@@ -83,6 +87,9 @@ struct NodeCommand {
   bool is_open = false;                   // kTransfer
   uint64_t probe = 0;                     // kProbe
   DataNodeId blamed{};                    // kInterrupt
+  CodingTask task{};                      // kCoding, as the next two; a rebuilt member goes to block.storage
+  StripeLayout stripe{};
+  uint8_t member = 0;
 };
 
 struct Node {
@@ -109,6 +116,7 @@ struct Node {
   uint64_t instance = 0;
   bool live = false;
   bool reports_to_all = false;  // its program knows groups of NameNodes
+  bool decodes = true;          // and erasure coding
   // No order of an earlier leader is under way at the node, and it has reported all that such orders changed. Until then it may
   // hold fewer replicas than are counted here, so it gets no deletion and its replicas justify none.
   bool settled = true;
@@ -155,8 +163,10 @@ class NodeTable {
   const Node& operator[](NodeIndex index) const { return *nodes_[index]; }
   size_t size() const { return nodes_.size(); }
   size_t live() const;
-  // The nodes that operators see. A dead one is left out once another identity has its address, as after a reinstallation. What
-  // it held is still remembered, in case its disks return.
+  // Whether it is dead and another identity has its address, as after a reinstallation. What it held is still remembered, in case
+  // its disks return.
+  bool IsReplaced(NodeIndex index) const;
+  // The nodes that operators see: all that are not replaced.
   std::vector<NodeIndex> Listed() const;
   bool IsDecommissioned(NodeIndex index) const;
   size_t dead() const;        // without those that were decommissioned

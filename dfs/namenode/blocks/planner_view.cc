@@ -1,5 +1,7 @@
 #include "dfs/namenode/blocks/planner_view.h"
 
+#include <algorithm>
+
 #include "dfs/namenode/blocks/policy_moves.h"
 
 namespace tusk::dfs::namenode {
@@ -16,6 +18,8 @@ std::vector<PlannerNode> PlannerView::Nodes() const {
     to.slow = node.slow;
     to.host = node.info.host;
     to.rack = node.info.rack;
+    to.rack_number = table_.SiteOf(index).rack;
+    to.decodes = node.decodes;
     to.capacity = node.figures.capacity;
     to.remaining = node.figures.remaining > node.receiving ? node.figures.remaining - node.receiving : 0;
     to.transfers = node.figures.transfers;
@@ -30,7 +34,7 @@ PlannerBlock PlannerView::Of(BlockId id) const {
   const BlockEntry& entry = *table_.Find(id);
   PlannerBlock block;
   block.block = {id, entry.generation, entry.length};
-  block.expected = entry.expected;
+  block.expected = entry.wanted();
   for (const NodeIndex node : entry.replicas) {
     if (nodes_[node].live) {
       block.live.push_back(node);
@@ -53,6 +57,28 @@ PlannerBlock PlannerView::Of(BlockId id) const {
   return block;
 }
 
+PlannerStripe PlannerView::Of(const Stripe& stripe) const {
+  PlannerStripe described{stripe.code, {}, stripe.state == StripeState::kDissolving, true};
+  for (const StripeMember& each : stripe.members) {
+    const BlockEntry& entry = *table_.Find(each.block.id);
+    PlannerMember& member = described.members.emplace_back(PlannerMember{Of(entry.id)});
+    member.is_returning = entry.role == StripeRole::kReturning;
+    for (const NodeIndex node : entry.replicas) {
+      if (nodes_[node].duty == Duty::kAbsent) member.absent.push_back(node);
+      member.is_awaited = member.is_awaited || standing_.MayReturnSoon(node);
+    }
+    described.is_confirmed = described.is_confirmed && IsSettled(entry);
+  }
+  return described;
+}
+
+bool PlannerView::IsSettled(const BlockEntry& entry) const {
+  return std::all_of(entry.replicas.begin(), entry.replicas.end(), [&](NodeIndex index) {
+    const Node& node = nodes_[index];
+    return (node.settled || !node.live) && !node.unreported[InventoryDigest::BucketOf(entry.id)];
+  });
+}
+
 void PlannerView::AddStorage(const BlockEntry& entry, PlannerBlock& block) const {
   block.policy = &StoragePolicyOrHot(policy_of_ ? policy_of_(entry.inode) : kNoStoragePolicy);
   std::vector<PlacedReplica> replicas;
@@ -60,7 +86,14 @@ void PlannerView::AddStorage(const BlockEntry& entry, PlannerBlock& block) const
     block.live_types.push_back(nodes_[node].StorageOf(entry.id));
     replicas.push_back({node, block.live_types.back()});
   }
-  block.misplaced = Misplaced(*block.policy, entry.expected, replicas);
+  if (entry.role == StripeRole::kNone || entry.role == StripeRole::kReturning) {
+    block.misplaced = Misplaced(*block.policy, entry.expected, replicas);
+    return;
+  }
+  // Any replica of a member may be the one that stays.
+  for (const PlacedReplica& replica : replicas) {
+    if (!Misplaced(*block.policy, 1, {&replica, 1}).empty()) block.misplaced.push_back(replica.node);
+  }
 }
 
 }  // namespace tusk::dfs::namenode

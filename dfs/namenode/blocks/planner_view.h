@@ -9,7 +9,7 @@
 #include "dfs/namenode/blocks/copies_under_way.h"
 #include "dfs/namenode/blocks/node_standing.h"
 #include "dfs/namenode/blocks/node_table.h"
-#include "dfs/namenode/blocks/replication_planner.h"
+#include "dfs/namenode/blocks/stripe_planner.h"
 
 namespace tusk::dfs::namenode {
 
@@ -22,7 +22,10 @@ class PlannerView {
   // The policy of a file's inode; without it all is HOT.
   void OnPolicy(std::function<uint8_t(InodeId)> policy_of) { policy_of_ = std::move(policy_of); }
   PlannerBlock Of(BlockId id) const;
+  PlannerStripe Of(const Stripe& stripe) const;
   std::vector<PlannerNode> Nodes() const;
+  // Whether all nodes that hold this block have said what they hold: else nothing of it is deleted.
+  bool IsSettled(const BlockEntry& entry) const;
 
  private:
   void AddStorage(const BlockEntry& entry, PlannerBlock& block) const;

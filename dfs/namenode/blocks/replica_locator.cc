@@ -25,14 +25,28 @@ LocatedBlock ReplicaLocator::Locate(const BlockRecord& record, uint64_t offset, 
   located.offset = offset;
   const BlockEntry* entry = table_.Find(record.id);
   if (entry == nullptr) return located;
-  located.block.generation = entry->generation;      // that of a snapshot's record may be older
-  std::vector<NodeIndex> nodes = HoldersOf(*entry);  // A snapshot may have the beginning of an open block.
-  std::erase_if(nodes, [this](NodeIndex node) { return !nodes_[node].live; });  // down for maintenance
-  if (nodes.empty()) {
-    if (const auto corrupt = table_.corrupt.find(record.id); corrupt != table_.corrupt.end()) nodes = corrupt->second;
-    std::erase_if(nodes, [this](NodeIndex node) { return !nodes_[node].live; });
+  located.block.generation = entry->generation;             // that of a snapshot's record may be older
+  std::vector<NodeIndex> nodes = LiveHoldersOf(record.id);  // A snapshot may have the beginning of an open block.
+  if (const std::optional<Stripe> stripe = table_.StripeOf(*entry)) {
+    located.stripe = table_.StatusOf(*stripe);
+    for (const NodeIndex node : ChooseDecoders(*stripe, record.id, host)) {
+      located.decoders.push_back(nodes_[node].info);
+      located.decoders.back().local_socket.clear();
+    }
+  }
+  if (nodes.empty() && located.decoders.empty()) {
+    nodes = LiveCorruptOf(record.id);
     located.corrupt = !nodes.empty();
   }
+  Order(nodes, host);
+  for (const NodeIndex node : nodes) {
+    located.locations.push_back(nodes_[node].info);
+    located.locations.back().storage = nodes_[node].StorageOf(record.id);
+  }
+  return located;
+}
+
+void ReplicaLocator::Order(std::vector<NodeIndex>& nodes, std::string_view host) {
   std::string_view rack;
   if (const auto local = nodes_.OnHost(host); !local.empty()) rack = nodes_[local.front()].info.rack;
   // Among equally near ones a random order spreads readers.
@@ -45,11 +59,60 @@ LocatedBlock ReplicaLocator::Locate(const BlockRecord& record, uint64_t offset, 
     return std::tuple(standing_.Silent(index), nodes_[index].slow, nodes_[index].duty != Duty::kInService, distance(index));
   };
   std::stable_sort(nodes.begin(), nodes.end(), [&](NodeIndex a, NodeIndex b) { return rank(a) < rank(b); });
-  for (const NodeIndex node : nodes) {
-    located.locations.push_back(nodes_[node].info);
-    located.locations.back().storage = nodes_[node].StorageOf(record.id);
+}
+
+std::vector<NodeIndex> ReplicaLocator::LiveHoldersOf(BlockId id) const {
+  const BlockEntry* entry = table_.Find(id);
+  if (entry == nullptr) return {};
+  std::vector<NodeIndex> nodes = HoldersOf(*entry);
+  std::erase_if(nodes, [this](NodeIndex node) { return !nodes_[node].live; });
+  return nodes;
+}
+
+std::vector<NodeIndex> ReplicaLocator::LiveCorruptOf(BlockId id) const {
+  const auto corrupt = table_.corrupt.find(id);
+  if (corrupt == table_.corrupt.end()) return {};
+  std::vector<NodeIndex> nodes = corrupt->second;
+  std::erase_if(nodes, [this](NodeIndex node) { return !nodes_[node].live; });
+  return nodes;
+}
+
+// They are holders of other members, which saves one read over the network. Together with the block's own holders they are one
+// more than the nodes that may fail.
+std::vector<NodeIndex> ReplicaLocator::ChooseDecoders(const Stripe& stripe, BlockId id, std::string_view host) {
+  const std::vector<NodeIndex> own = LiveHoldersOf(id);
+  const std::vector<NodeIndex> corrupt = LiveCorruptOf(id);
+  std::vector<NodeIndex> nodes;
+  size_t sources = 0;
+  for (const StripeMember& member : stripe.members) {
+    if (member.block.id == id) continue;
+    const std::vector<NodeIndex> holders = LiveHoldersOf(member.block.id);
+    if (!holders.empty()) ++sources;
+    for (const NodeIndex node : holders) {
+      const auto times = std::ranges::count(nodes, node) + std::ranges::count(own, node) + std::ranges::count(corrupt, node);
+      if (times == 0 && nodes_[node].decodes) nodes.push_back(node);
+    }
   }
-  return located;
+  const size_t wanted = stripe.code.parity + size_t{1};
+  if (sources < stripe.code.data || own.size() >= wanted) return {};
+  Order(nodes, host);
+  nodes.resize(std::min(nodes.size(), wanted - own.size()));
+  return nodes;
+}
+
+StripeLayout ReplicaLocator::LayoutOf(const Stripe& stripe) const {
+  const auto is_prompt = [this](NodeIndex node) { return !standing_.Silent(node) && !nodes_[node].slow; };
+  StripeLayout layout{stripe.code, {}};
+  for (const StripeMember& member : stripe.members) {
+    std::vector<NodeIndex> nodes = LiveHoldersOf(member.block.id);
+    std::stable_partition(nodes.begin(), nodes.end(), is_prompt);
+    StripeLayout::Member& told =
+        layout.members.emplace_back(StripeLayout::Member{member.block, member.crc32c, member.chunk_bytes});
+    told.is_last_resort = nodes.empty() || !is_prompt(nodes.front());
+    for (const NodeIndex node : nodes) told.nodes.push_back(nodes_[node].info);
+    for (const NodeIndex node : LiveCorruptOf(member.block.id)) told.nodes.push_back(nodes_[node].info);
+  }
+  return layout;
 }
 
 LocatedBlock ReplicaLocator::LocateToReopen(const BlockRecord& record) {

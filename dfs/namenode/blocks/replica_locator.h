@@ -17,7 +17,8 @@ class ReplicaLocator {
   ReplicaLocator(Random& random, const NodeTable& nodes, const BlockTable& table, const NodeStanding& standing)
       : random_(random), nodes_(nodes), table_(table), standing_(standing) {}
 
-  // Live replicas; the corrupt ones when there are no others.
+  // Live replicas; the corrupt ones when there are no others. An encoded block gets decoders too, also while its replica is
+  // healthy, because some clients ask only once.
   LocatedBlock Locate(const BlockRecord& record, uint64_t offset, std::string_view host);
   // Leaves out decommissioned nodes, which could otherwise end up with the only replica of the next generation.
   LocatedBlock LocateToReopen(const BlockRecord& record);
@@ -27,8 +28,15 @@ class ReplicaLocator {
   std::vector<DataNodeId> MayHaveReplica(const BlockRecord& record) const;
   // The nodes, dead or alive, with a good replica of a finished or open block.
   std::vector<NodeIndex> HoldersOf(const BlockEntry& entry) const;
+  std::vector<NodeIndex> LiveHoldersOf(BlockId id) const;
+  // Without tokens. A member's corrupt replicas come after its good ones.
+  StripeLayout LayoutOf(const Stripe& stripe) const;
 
  private:
+  void Order(std::vector<NodeIndex>& nodes, std::string_view host);
+  std::vector<NodeIndex> LiveCorruptOf(BlockId id) const;
+  std::vector<NodeIndex> ChooseDecoders(const Stripe& stripe, BlockId id, std::string_view host);
+
   Random& random_;
   const NodeTable& nodes_;
   const BlockTable& table_;

@@ -61,6 +61,20 @@ void ReplicaMoves::Balance() {
   }
 }
 
+// One member of a stripe moves at a time, so two never choose the same node.
+std::optional<ReplicaMoves::TargetRule> ReplicaMoves::RuleFor(const BlockEntry& entry) const {
+  const BlockTable& table = parts_.table;
+  const std::optional<Stripe> stripe = table.StripeOf(entry);
+  if (!stripe) return [](NodeIndex) { return true; };
+  const std::optional<Keepers> keepers = table.KeepersAtRest(*stripe);
+  if (!keepers) return std::nullopt;
+  const Site source = *keepers->of_member[stripe->IndexOf(entry.id).value()];
+  return [&table, keepers = *keepers, source, per_rack = table.PerRack(stripe->code)](NodeIndex node) {
+    const uint16_t rack = table.SiteOf(node).rack;
+    return !keepers.Has(node) && (rack == source.rack || keepers.InRack(rack) < per_rack);
+  };
+}
+
 void ReplicaMoves::Consider(NodeIndex source, BlockId id) {
   const BlockTable& table = parts_.table;
   const BlockEntry* entry = table.Find(id);
@@ -73,8 +87,10 @@ void ReplicaMoves::Consider(NodeIndex source, BlockId id) {
       std::find(block.live.begin(), block.live.end(), source) == block.live.end()) {
     return;
   }
+  const std::optional<TargetRule> rule = RuleFor(*entry);
+  if (!rule) return;
   const StorageType storage = parts_.nodes[source].StorageOf(id);
-  const auto target = ChooseMoveTarget({source, entry->length, block.live, storage}, balance_nodes_, balance_view_,
+  const auto target = ChooseMoveTarget({source, entry->length, block.live, storage, *rule}, balance_nodes_, balance_view_,
                                        parts_.balancer.threshold, kMovesPerNode);
   if (!target) return;
   parts_.copies.Begin({block.block, source, {*target}, "nodes are filled unevenly", {storage}}, parts_.balancer.bandwidth, true);
@@ -105,8 +121,9 @@ ReplicaMoves::PolicyStep ReplicaMoves::Satisfy(BlockId id, const StoragePolicy& 
     relocations_.erase(going);
   }
   const PlannerBlock block = parts_.view.Of(id);
-  if (!block.deleting.empty()) return PolicyStep::kWaiting;
-  const auto move = PlanMove(*entry, block, policy);
+  const std::optional<TargetRule> rule = RuleFor(*entry);
+  if (!block.deleting.empty() || !rule) return PolicyStep::kWaiting;
+  const auto move = PlanMove(*entry, block, policy, *rule);
   if (!move) return block.misplaced.empty() ? PolicyStep::kContent : PolicyStep::kStuck;
   const uint64_t bandwidth = parts_.balancer.bandwidth;
   if (move->to.node == move->from) {
@@ -123,8 +140,8 @@ ReplicaMoves::PolicyStep ReplicaMoves::Satisfy(BlockId id, const StoragePolicy& 
   return PolicyStep::kMoving;
 }
 
-std::optional<PolicyMove> ReplicaMoves::PlanMove(const BlockEntry& entry, const PlannerBlock& block,
-                                                 const StoragePolicy& policy) {
+std::optional<PolicyMove> ReplicaMoves::PlanMove(const BlockEntry& entry, const PlannerBlock& block, const StoragePolicy& policy,
+                                                 const TargetRule& allows) {
   const NodeTable& nodes = parts_.nodes;
   std::vector<StorageRoom> rooms;
   std::vector<std::string_view> racks;
@@ -137,9 +154,10 @@ std::optional<PolicyMove> ReplicaMoves::PlanMove(const BlockEntry& entry, const 
     const bool has_one = std::find(entry.replicas.begin(), entry.replicas.end(), index) != entry.replicas.end();
     const bool failed = std::find(block.failed.begin(), block.failed.end(), index) != block.failed.end();
     if (!node.live || node.duty != Duty::kInService || parts_.standing.Silent(index) || has_one || failed) continue;
+    if (!allows(index)) continue;
     candidates.push_back({index, node.info.host, node.info.rack, 0, node.figures.transfers, node.slow});
   }
-  PolicyMoveRequest request{&policy, entry.expected, entry.length, {}, rooms, racks, candidates};
+  PolicyMoveRequest request{&policy, entry.wanted(), entry.length, {}, rooms, racks, candidates};
   for (size_t i = 0; i < block.live.size(); ++i) request.replicas.push_back({block.live[i], block.live_types[i]});
   return PlanPolicyMove(request, parts_.random);
 }

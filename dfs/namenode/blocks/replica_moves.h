@@ -8,6 +8,7 @@
 // Recovery: volatile: what still lies wrong is found again.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <optional>
 #include <vector>
@@ -49,8 +50,12 @@ class ReplicaMoves {
   void Forget(BlockId id) { relocations_.erase(id); }
 
  private:
+  using TargetRule = std::function<bool(NodeIndex)>;
+  // Returns which nodes the block's stripe allows as targets, or nothing if the block must not move now.
+  std::optional<TargetRule> RuleFor(const BlockEntry& entry) const;
   void Consider(NodeIndex source, BlockId id);
-  std::optional<PolicyMove> PlanMove(const BlockEntry& entry, const PlannerBlock& block, const StoragePolicy& policy);
+  std::optional<PolicyMove> PlanMove(const BlockEntry& entry, const PlannerBlock& block, const StoragePolicy& policy,
+                                     const TargetRule& allows);
 
   const Parts parts_;
   struct Relocation {  // of a replica between the folders of its node

@@ -7,6 +7,7 @@
 #include "common/fault/rare_branch.h"
 #include "dfs/namenode/blocks/block_manager.h"
 #include "dfs/namenode/blocks/replication_planner.h"
+#include "dfs/namenode/namespace/stripes.h"
 
 namespace tusk::dfs::namenode {
 namespace {
@@ -15,6 +16,7 @@ constexpr size_t kDeletionsPerTick = 10'000;
 constexpr size_t kRefilledPerTick = 5'000;
 // Looked at in one tick. Small blocks are copied by the thousand, large ones by what nodes can send.
 constexpr size_t kCopiesPerTick = 2'000;
+constexpr size_t kStripesPerTick = 400;
 
 }  // namespace
 
@@ -78,14 +80,6 @@ void BlockManager::DeclareDead(NodeIndex index) {
   copies.EndOf(index);
 }
 
-// Whether all nodes that hold this block have said what they hold: else nothing of it is deleted.
-bool BlockManager::Settled(const BlockEntry& entry) const {
-  return std::all_of(entry.replicas.begin(), entry.replicas.end(), [&](NodeIndex index) {
-    const Node& node = nodes_[index];
-    return (node.settled || !node.live) && !node.unreported[InventoryDigest::BucketOf(entry.id)];
-  });
-}
-
 // This goes on in safe mode, which may be waiting for these very blocks. A repair deletes nothing.
 void BlockManager::PlanRepairs() {
   std::vector<BlockId> ids;
@@ -101,11 +95,19 @@ void BlockManager::PlanRepairs() {
   for (const RepairDecision& repair : PlanReplication(blocks, view.Nodes(), random_).repairs) copies.BeginRepair(repair);
 }
 
+// Blocks and stripes take turns in having the first choice of the nodes' streams.
 void BlockManager::Plan() {
+  plans_members_first_ = !plans_members_first_;
+  const bool first = plans_members_first_ ? PlanMembers() : PlanBlocks();
+  const bool second = plans_members_first_ ? PlanBlocks() : PlanMembers();
+  if (!first && !second) moves.Balance();  // repairs go first
+}
+
+bool BlockManager::PlanBlocks() {
   std::vector<BlockId> ids = table_.NextForCopies(kCopiesPerTick);
   const std::set<BlockId> lacking(ids.begin(), ids.end());
   for (const BlockId id : table_.NextForDeletions(kDeletionsPerTick)) {
-    if (!lacking.contains(id) && Settled(*table_.Find(id))) ids.push_back(id);
+    if (!lacking.contains(id) && view.IsSettled(*table_.Find(id))) ids.push_back(id);
   }
   std::vector<PlannerBlock> blocks;
   blocks.reserve(ids.size());
@@ -116,15 +118,30 @@ void BlockManager::Plan() {
     if (table_.pending.contains(transfer.block.id)) continue;  // one set of targets at a time
     copies.Begin(transfer, options_.repair_bandwidth, false);
   }
-  for (const InvalidateDecision& invalidate : plan.invalidates) {
-    const BlockEntry* entry = table_.Find(invalidate.block.id);
-    if (entry == nullptr || !Settled(*entry)) continue;  // what speaks for the deletion is not confirmed yet
-    table_.RemoveReplica(invalidate.node, invalidate.block.id);
-    orders.Delete(invalidate.node, invalidate.block);
-    if (invalidate.corrupt) copies.ForgetFailure(invalidate.block.id, invalidate.node);
-    if (!invalidate.corrupt) moves.Deleted(invalidate.block.id, invalidate.node);
+  for (const InvalidateDecision& invalidate : plan.invalidates) Invalidate(invalidate);
+  return !plan.transfers.empty();
+}
+
+bool BlockManager::PlanMembers() {
+  std::vector<PlannerStripe> stripes;
+  for (const BlockId id : table_.NextStripes(kStripesPerTick)) stripes.push_back(view.Of(FindStripe(store_, id).value()));
+  if (stripes.empty()) return false;
+  const StripePlan plan = PlanStripes(stripes, view.Nodes(), random_);
+  for (const RebuildDecision& rebuild : plan.rebuilds) {
+    copies.BeginRebuild(rebuild, locator.LayoutOf(table_.StripeOf(*table_.Find(rebuild.block.id)).value()));
   }
-  if (plan.transfers.empty()) moves.Balance();  // repairs go first
+  for (const TransferDecision& transfer : plan.transfers) copies.Begin(transfer, options_.repair_bandwidth, false);
+  for (const InvalidateDecision& invalidate : plan.invalidates) Invalidate(invalidate);
+  return !plan.rebuilds.empty() || !plan.transfers.empty();
+}
+
+void BlockManager::Invalidate(const InvalidateDecision& invalidate) {
+  const BlockEntry* entry = table_.Find(invalidate.block.id);
+  if (entry == nullptr || !view.IsSettled(*entry)) return;  // what speaks for the deletion is not confirmed yet
+  table_.RemoveReplica(invalidate.node, invalidate.block.id);
+  orders.Delete(invalidate.node, invalidate.block);
+  if (invalidate.corrupt) copies.ForgetFailure(invalidate.block.id, invalidate.node);
+  if (!invalidate.corrupt) moves.Deleted(invalidate.block.id, invalidate.node);
 }
 
 }  // namespace tusk::dfs::namenode

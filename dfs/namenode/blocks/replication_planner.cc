@@ -19,8 +19,6 @@ bool Contains(const std::vector<NodeIndex>& nodes, NodeIndex node) {
   return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
 }
 
-bool TakesReplicas(const PlannerNode& node) { return node.live && node.duty == Duty::kInService && !node.silent; }
-
 class Planner {
  public:
   Planner(std::vector<PlannerNode> nodes, Random& random) : nodes_(std::move(nodes)), random_(random) {

@@ -43,7 +43,11 @@ struct PlannerNode {
   uint64_t free_receives = 0;  // and to take
   // By type of storage; nothing: all that remains is of disks.
   std::optional<StorageRoom> room{};
+  uint16_t rack_number = 0;
+  bool decodes = true;  // its program knows erasure coding
 };
+
+inline bool TakesReplicas(const PlannerNode& node) { return node.live && node.duty == Duty::kInService && !node.silent; }
 
 // What a copy takes of a node's streams: its bytes, and something for each copy as such.
 inline uint64_t CopyCost(uint64_t length) { return std::max<uint64_t>(length, 1 << 20); }

@@ -54,8 +54,13 @@ struct Edit {
     raiseFence @40 :RaiseFence;
     noteSynced @41 :List(BlockOfFile);  # open blocks with the lengths that their DataNodes have on disk
     restoreInodes @42 :RestoreInodes;
+    setErasurePolicy @43 :SetErasurePolicy;
+    beginStripe @44 :BeginStripe;
+    commitStripe @45 :CommitStripe;
+    dissolveStripes @46 :List(UInt64);  # those of them that are active
+    dropStripes @47 :DropStripes;
   }
-  const kinds :UInt16 = 40;  # members of the union
+  const kinds :UInt16 = 45;  # members of the union
 }
 
 struct Caller {
@@ -318,4 +323,33 @@ struct RestoreInodes {
   }
   nextInode @0 :UInt64;
   entries @1 :List(Entry);
+}
+
+struct SetErasurePolicy {
+  path @0 :Data;
+  policy @1 :Data;           # its name; empty: the directory has none of its own any more
+}
+
+struct BlockInFile {
+  inode @0 :UInt64;
+  index @1 :UInt32;
+}
+
+struct BeginStripe {
+  # Allocates the parity blocks of a new stripe. Its data blocks are these, as they are now.
+  parity @0 :UInt8;
+  blocks @1 :List(BlockInFile);
+}
+
+struct CommitStripe {
+  # The parity is stored and verified. The entry fails if a data block has changed since the stripe began.
+  stripe @0 :UInt64;
+  blocks @1 :List(BlockInFile);
+  crc32c @2 :List(UInt32);   # of each member
+  chunkBytes @3 :List(UInt32);
+}
+
+struct DropStripes {
+  stripes @0 :List(UInt64);  # those that are in another state are passed over
+  dissolved @1 :Bool;        # they are dissolving; false: they are still being encoded
 }

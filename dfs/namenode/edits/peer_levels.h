@@ -23,7 +23,9 @@ namespace tusk::dfs::namenode {
 inline constexpr uint16_t kInheritanceLevel = 1;
 // This one has added the parts of an atomic change to RenameAll and Complete.
 inline constexpr uint16_t kAtomicChangeLevel = 2;
-inline constexpr uint16_t kEditLevel = kAtomicChangeLevel;
+// This one has added erasure coding.
+inline constexpr uint16_t kErasureCodingLevel = 3;
+inline constexpr uint16_t kEditLevel = kErasureCodingLevel;
 
 class PeerLevels {
  public:

@@ -20,6 +20,8 @@ size_t DeltaKeys::RangeBytes(std::string_view key) {
     case 'H': return 10;  // tag, the key's tag, be64
     case 'R': return 3;   // tag, be16
     case 'N': return 6;   // tag, 5 bytes of the block's id
+    case 'C':
+    case 'W': return 1;
     default: return 0;
   }
 }

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "common/base/byte_codec.h"
+#include "dfs/namenode/namespace/stripes.h"
 
 namespace tusk::dfs::namenode {
 namespace {
@@ -39,6 +40,7 @@ std::optional<KeptBlock> FindKept(const View& view, BlockId id) {
 
 void GiveUpBlock(Transaction& tx, InodeId file, BlockRecord block) {
   --tx.meta.blocks;
+  if (ReleaseMember(tx, block)) return;
   tx.effects.blocks.push_back({BlockChange::Kind::kRemoved, file, std::move(block), {}});
 }
 

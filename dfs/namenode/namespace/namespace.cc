@@ -42,7 +42,9 @@ Result<std::unique_ptr<Namespace>> Namespace::Open(std::unique_ptr<storage::KeyV
     return result;
   }
   const auto meta = DecodeMeta(**found);
-  if (!meta || meta->format != Meta().format) return Corruption("the applied state has a format that this program does not know");
+  if (!meta || (meta->format != kStateFormat && meta->format != kStateFormatWithStripes)) {
+    return Corruption("the applied state has a format that this program does not know");
+  }
   result->meta_ = *meta;
   if (const auto bytes = result->store_.Find(kLeaderKey)) {
     const auto leader = DecodeLeader(*bytes);
@@ -136,6 +138,15 @@ void Namespace::ForEachBlock(const std::function<void(InodeId, const BlockRecord
     const auto kept = DecodeKeptBlock(value);
     CHECK(kept) << "a block record of the applied state is broken; remove the NameNode's state folder: it is rebuilt";
     if (kept->record) visit_wanted(kept->inode, *kept->record);
+    return true;
+  });
+}
+
+void Namespace::ForEachStripe(const std::function<void(const Stripe&)>& visit) const {
+  store_.Scan(kStripePrefix, {}, [&](std::string_view key, std::string_view value) {
+    const auto stripe = DecodeStripe(StripeKeyId(key), value);
+    CHECK(stripe) << "a stripe record of the applied state is broken; remove the NameNode's state folder: it is rebuilt";
+    visit(*stripe);
     return true;
   });
 }

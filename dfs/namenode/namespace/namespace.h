@@ -59,8 +59,9 @@ class Namespace {
   size_t kept_answers() const { return retries_.size(); }
   size_t remembered_answers() const { return retries_.remembered(); }
 
-  // All blocks, those that only snapshots have too, and all leases: fills the volatile tables at start.
+  // All blocks, those that only snapshots have too, all stripes and all leases: fills the volatile tables at start.
   void ForEachBlock(const std::function<void(InodeId inode, const BlockRecord& block)>& visit) const;
+  void ForEachStripe(const std::function<void(const Stripe& stripe)>& visit) const;
   void ForEachLease(const std::function<void(InodeId inode, const ClientId& holder)>& visit) const;
 
   // Of every key and value of the log's state; soft keys are left out.

@@ -7,6 +7,7 @@
 
 #include "dfs/namenode/namespace/history.h"
 #include "dfs/namenode/namespace/quota.h"
+#include "dfs/namenode/namespace/stripes.h"
 #include "dfs/namenode/namespace/user_quota.h"
 
 namespace tusk::dfs::namenode {
@@ -62,6 +63,7 @@ class Removal {
     Charge(tx_, quotas, {-1, 0});
     ChargeOwner(tx_, id, inode, {-1, 0});
     if (inode.has_xattrs) tx_.Delete(XattrKey(id));
+    if (inode.has_xattrs && inode.is_directory) IndexErasurePolicy(tx_, id, {});
     if (inode.has_quota) {
       tx_.Delete(QuotaKey(id));
       --tx_.meta.quotas;

@@ -40,6 +40,10 @@ struct NodeChange {
   DataNodeId node;
   NodeAdminRecord record;
 };
+struct StripeChange {
+  Stripe stripe;
+  bool is_dropped = false;
+};
 struct Effects {
   std::vector<BlockChange> blocks;
   boost::container::small_vector<LeaseChange, 1> leases;
@@ -47,7 +51,11 @@ struct Effects {
   std::vector<InodeId> garbage;  // left to be reclaimed
   std::vector<SnapshotChange> snapshots;
   std::vector<InodeId> unsatisfied;  // roots of trees whose replicas are to move where policies want them
+  std::vector<StripeChange> stripes;
+  bool has_policy_change = false;  // of erasure coding
   void Clear() {
+    stripes.clear();
+    has_policy_change = false;
     blocks.clear();
     leases.clear();
     nodes.clear();

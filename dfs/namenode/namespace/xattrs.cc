@@ -8,6 +8,7 @@
 
 #include "common/base/byte_codec.h"
 #include "common/base/try.h"
+#include "dfs/namenode/namespace/stripes.h"
 
 namespace tusk::dfs::namenode {
 namespace {
@@ -44,6 +45,10 @@ Xattrs FindXattrs(const View& view, InodeId id, const Inode& inode) {
 
 void PutXattrs(Transaction& tx, InodeId id, Inode& inode, const Xattrs& xattrs) {
   xattrs.empty() ? tx.Delete(XattrKey(id)) : tx.Put(XattrKey(id), EncodeXattrs(xattrs));
+  if (inode.is_directory) {
+    const auto policy = std::ranges::find(xattrs, kErasurePolicyAttribute, &Xattr::name);
+    IndexErasurePolicy(tx, id, policy == xattrs.end() ? std::string_view() : policy->value);
+  }
   if (inode.has_xattrs == !xattrs.empty()) return;
   inode.has_xattrs = !xattrs.empty();
   PutInode(tx, id, inode);

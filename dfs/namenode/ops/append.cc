@@ -1,8 +1,9 @@
 // append: a closed file is under construction again, with a lease; its last block, when it is not full, goes on under a new
 // generation. Until the writer's updatePipeline the old generation stays the valid one, so that a writer that dies before loses
-// nothing.
+// nothing. A member of a stripe never changes, so the next block begins after it.
 #include "dfs/namenode/file_recovery.h"
 #include "dfs/namenode/namespace/history.h"
+#include "dfs/namenode/namespace/stripes.h"
 #include "dfs/namenode/ops/inherit.h"
 #include "dfs/namenode/ops/operation.h"
 #include "dfs/protocol/convert.h"
@@ -25,7 +26,7 @@ Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::APPEN
   const std::string_view path = BytesOf(edit.getPath());
   TUSK_ASSIGN(OpenFile file, FindClosedFile(tx, context.who, path, {.target = kWrite}, "append to"));
   answer.offset = file.inode.length;
-  if (HasRoom(History(tx), file, edit.getAlignedOnly())) {
+  if (HasRoom(History(tx), file, edit.getAlignedOnly()) && !StripeOf(tx, *file.last)) {
     const Block seen = FromEdit(edit.getLast());
     if (seen.id != file.last->id || seen.generation != file.last->generation) {
       return Aborted("cannot append to " + std::string(path) + ": it has changed meanwhile; try again");
@@ -55,6 +56,7 @@ Status FillAppend(Core& core, const std::string& path, bool aligned_only, edit::
     if (is_understood) return OkStatus();
   }
   const LocatedBlock located = core.blocks.locator.LocateToReopen(*file.last);
+  if (core.blocks.blocks().StaysEncoded(file.last->id)) return OkStatus();
   if (located.locations.empty() || located.corrupt) {
     return Unavailable("cannot append to " + path + ": no DataNode that holds its last block is alive; see `tusk fsck " + path +
                        " -files -blocks -locations`");

@@ -65,6 +65,8 @@ Status ApplyAcl(Transaction& tx, const Identity& who, std::string_view path, Acl
 Status ApplyXattr(Transaction& tx, const Identity& who, std::string_view path, Xattr xattr, uint8_t how);
 Status ApplyMode(Transaction& tx, const Identity& who, std::string_view path, uint16_t mode);
 Status ApplyOwner(Transaction& tx, const Identity& who, std::string_view path, std::string_view owner, std::string_view group);
+// Whether this inode can have the erasure coding policy of this name. kNotADirectory, kInvalidArgument.
+Status CheckErasurePolicy(std::string_view path, const Inode& inode, std::string_view name);
 // The tree at the path, as part of its deletion. kFailedPrecondition: it cannot lie there.
 Status MoveToTrash(Transaction& tx, const EditContext& context, std::string_view path, InodeId doomed, std::string_view trash);
 // kFailedPrecondition, in HDFS's words: the directory has no snapshots; there are some in this tree, which nobody deletes with

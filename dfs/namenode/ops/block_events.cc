@@ -44,7 +44,10 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kBlockEvents> request
     events.back().block.storage = StorageTypeOf(event.getStorage());
   }
   core.blocks.Events(node, events);
-  for (const auto block : request.getFailedCopies()) core.blocks.copies.Failed(node, FromWire(block));
+  for (const auto block : request.getFailedCopies()) {
+    core.blocks.copies.Failed(node, FromWire(block));
+    core.erasure.encoder.NoteFailure(BlockId(block.getId()), node);
+  }
   core.UpdateSafeMode();
   const auto commands = core.blocks.TakeCommands(node, core.safe_mode.allows_deletion());
   FillCommands(core, commands, reply.initCommands(static_cast<unsigned>(commands.size())));

@@ -62,6 +62,22 @@ void FillNode(const Core& core, NodeIndex index, WireNode::Builder out) {
   }
 }
 
+void FillErasure(const ErasureReport& report, wire::ClusterReportReply::Erasure::Builder out) {
+  out.setPolicies(report.policies);
+  out.setStripes(report.stripes);
+  out.setDataBytes(report.data_bytes);
+  out.setParityBytes(report.parity_bytes);
+  out.setDeletedBytes(report.deleted_bytes);
+  out.setReplicatedBytes(report.replicated_bytes);
+  out.setEncoding(report.encoding);
+  out.setDissolving(report.dissolving);
+  out.setDegraded(report.degraded);
+  out.setLost(report.lost);
+  out.setMargin(report.margin);
+  out.setWaitingBytes(report.waiting_bytes);
+  out.setObstacle(report.obstacle);
+}
+
 }  // namespace
 
 Task<Status> Serve(Core& core, const CallContext&, Request<kClusterReport>, Reply<kClusterReport> reply) {
@@ -83,6 +99,7 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kClusterReport>, Repl
   reply.setSafeMode(core.safe_mode.on());
   reply.setSafeModeReason(core.safe_mode.reason());
   reply.setEpoch(core.options.epoch);
+  FillErasure(core.erasure.Report(core), reply.initErasure());
   co_return OkStatus();
 }
 

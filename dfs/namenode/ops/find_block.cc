@@ -27,6 +27,18 @@ std::string PathOfFile(const Core& core, InodeId file) {
   return snapshot == 0 ? "" : FullPath(core.state->visible(), VisibleView::Seen(file, snapshot));
 }
 
+void FillMembers(const Core& core, const Stripe& stripe, wire::FindBlockReply::Builder reply) {
+  ToWire(core.blocks.blocks().StatusOf(stripe), reply.initStripe());
+  auto members = reply.initMembers(static_cast<unsigned>(stripe.members.size()));
+  for (unsigned i = 0; i < members.size(); ++i) {
+    ToWire(stripe.members[i].block, members[i].initBlock());
+    members[i].setDeleted(i < stripe.code.data && !stripe.members[i].is_owned());
+    const std::vector<NodeIndex> nodes = core.blocks.locator.LiveHoldersOf(stripe.members[i].block.id);
+    auto holders = members[i].initHolders(static_cast<unsigned>(nodes.size()));
+    for (unsigned n = 0; n < holders.size(); ++n) ToWire(core.blocks.nodes()[nodes[n]].info, holders[n]);
+  }
+}
+
 }  // namespace
 
 Task<Status> Serve(Core& core, const CallContext&, Request<kFindBlock> request, Reply<kFindBlock> reply) {
@@ -40,7 +52,8 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kFindBlock> request, 
   }
   ToWire(Block{id, entry->generation, entry->length}, reply.initBlock());
   reply.setPath(path);
-  reply.setReplication(entry->expected);
+  reply.setReplication(entry->wanted());
+  if (const std::optional<Stripe> stripe = blocks.StripeOf(*entry)) FillMembers(core, *stripe, reply);
   reply.setUnderConstruction(entry->state == BlockState::kOpen);
   const auto bad = blocks.corrupt.find(id);
   const size_t corrupt = bad == blocks.corrupt.end() ? 0 : bad->second.size();

@@ -30,7 +30,7 @@ class SavedTables {
         FindInode(core_.state->view(), entry->inode) ? FullPath(core_.state->view(), entry->inode) : "[deleted]";
     Line(path + ": blk_" + std::to_string(id.value()) + "_" + std::to_string(generation) +
          " (replicas: l: " + std::to_string(live) + " d: " + std::to_string(leaving) + " c: " + std::to_string(corrupt) +
-         " e: " + std::to_string(entry->expected) + ")");
+         " e: " + std::to_string(entry->wanted()) + ")");
   }
 
   // Those of `ids` that fit.

@@ -133,7 +133,9 @@ std::string WriteToken(Core& core, wire::CallerId::Reader caller, BlockId block)
 }
 
 std::string ReadToken(Core& core, wire::CallerId::Reader caller, BlockId block) {
-  return core.tokens.Mint(block, kReadAccess, ToView(caller.getUser()));
+  const BlockEntry* entry = core.blocks.blocks().Find(block);
+  const bool is_encoded = entry != nullptr && entry->role != StripeRole::kNone;
+  return core.tokens.Mint(block, kReadAccess | (is_encoded ? kDecodeAccess : 0), ToView(caller.getUser()));
 }
 
 uint8_t PolicyOf(const Core& core, InodeId inode) {
@@ -148,6 +150,16 @@ void TellStatus(const Core& core, InodeId id, const Inode& inode, std::string_vi
 std::string_view HostOf(wire::CallerId::Reader caller, const CallContext& call) {
   const std::string_view told = ToView(caller.getHost());
   return told.empty() ? std::string_view(call.peer_host) : told;
+}
+
+void FillStripeLayout(Core& core, StripeLayout layout, bool to_encode, wire::StripeLayout::Builder out) {
+  for (size_t i = 0; i < layout.members.size(); ++i) {
+    StripeLayout::Member& member = layout.members[i];
+    const bool is_written = to_encode && i >= layout.code.data;
+    member.token = is_written ? core.tokens.Mint(member.block.id, kCopyAccess, "NameNode", TokenEpoch(core))
+                              : core.tokens.Mint(member.block.id, kReadAccess, "NameNode");
+  }
+  ToWire(layout, out);
 }
 
 void FillCommands(Core& core, const std::vector<NodeCommand>& commands, capnp::List<wire::Command>::Builder out) {
@@ -171,6 +183,15 @@ void FillCommands(Core& core, const std::vector<NodeCommand>& commands, capnp::L
         auto peers = repair.initPeers(static_cast<unsigned>(command.targets.size()));
         for (unsigned t = 0; t < command.targets.size(); ++t) ToWire(command.targets[t], peers[t]);
         repair.setToken(AsData(core.tokens.Mint(command.block.id, kReadAccess, "NameNode", TokenEpoch(core))));
+        break;
+      }
+      case NodeCommand::Kind::kCoding: {
+        auto coding = out[i].initCoding();
+        coding.setTask(command.task);
+        FillStripeLayout(core, command.stripe, command.task == CodingTask::ENCODE, coding.initStripe());
+        coding.setMember(command.member);
+        coding.setStorage(static_cast<uint8_t>(command.block.storage));
+        coding.setBytesPerSecond(command.bytes_per_second);
         break;
       }
       case NodeCommand::Kind::kRelocate: {

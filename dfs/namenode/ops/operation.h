@@ -140,6 +140,10 @@ Status SkipStampsOnce(Core& core);
 Task<Status> ConfirmDirectory(Core& core);
 // The orders for a node, as they go out with each of its replies.
 void FillCommands(Core& core, const std::vector<NodeCommand>& commands, capnp::List<wire::Command>::Builder out);
+// Adds the tokens: to read each member or, `to_encode`, to write the parity.
+void FillStripeLayout(Core& core, StripeLayout layout, bool to_encode, wire::StripeLayout::Builder out);
+// kFailedPrecondition: another NameNode could not apply the entries of erasure coding.
+Status CheckPeersKnowErasureCoding(const Core& core);
 // A DataNode by name, host:port or id. kNotFound names those there are; kInvalidArgument: several are called so.
 Result<DataNodeId> FindNode(const Core& core, std::string_view asked);
 // Locates the file's last block, which is under construction.

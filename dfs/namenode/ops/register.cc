@@ -88,7 +88,8 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kRegister> request, R
   for (const uint64_t bucket : request.getDigest()) digest.push_back(bucket);
   TUSK_CO_ASSIGN(const ReportRequest wanted, core.blocks.Register(node, request.getInstance(), digest, request.getMessage()));
   if (request.getReportsToAll()) core.blocks.AwaitSettling(node.id);
-  core.blocks.DescribeProgram(node.id, request.getVersion(), request.getStartedMs(), request.getDirectory());
+  core.blocks.DescribeProgram(node.id, request.getVersion(), request.getStartedMs(), request.getDirectory(),
+                              request.getDecodes());
   core.UpdateSafeMode();
   reply.setReportAll(wanted.all);
   auto buckets = reply.initReportBuckets(static_cast<unsigned>(wanted.buckets.size()));

@@ -1,5 +1,6 @@
 // set_replication: how many replicas each block of a file shall have; the planner copies or deletes.
 #include "dfs/namenode/namespace/quota.h"
+#include "dfs/namenode/namespace/stripes.h"
 #include "dfs/namenode/ops/operation.h"
 #include "dfs/protocol/path.h"
 
@@ -21,6 +22,7 @@ Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::SET_R
   for (BlockRecord& block : FileBlocks(tx, found.id)) {
     block.replication = edit.getReplication();
     PutBlock(tx, found.id, index++, block);
+    NoteMemberReplication(tx, block);
     tx.effects.blocks.push_back({BlockChange::Kind::kChanged, found.id, block, {}});
   }
   return OkStatus();

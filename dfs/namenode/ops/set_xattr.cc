@@ -29,6 +29,7 @@ Status CheckSettableXattr(std::string_view path, std::string_view name, size_t v
 Status ApplyXattr(Transaction& tx, const Identity& who, std::string_view path, Xattr xattr, uint8_t how) {
   TUSK_ASSIGN(Found found, FindAllowed(tx, who, path, {.target = kWrite}));
   TUSK_TRY(CheckMayChange(who, path, found.inode, xattr.name));
+  if (xattr.name == kErasurePolicyAttribute && how != kRemove) TUSK_TRY(CheckErasurePolicy(path, found.inode, xattr.value));
   Xattrs xattrs = FindXattrs(tx, found.id, found.inode);
   TUSK_TRY(how == kRemove ? RemoveXattr(xattrs, xattr.name) : SetXattr(xattrs, std::move(xattr), static_cast<XattrWrite>(how)));
   PutXattrs(tx, found.id, found.inode, xattrs);
@@ -48,6 +49,7 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kSetXattr> request, R
   if (request.getHow() > wire::SetXattrRequest::How::REMOVE) {
     co_return InvalidArgument("cannot change the extended attributes of " + path + ": the request asks for no known change");
   }
+  if (name == kErasurePolicyAttribute) TUSK_CO_TRY(CheckPeersKnowErasureCoding(core));
   const size_t value_bytes = request.getValue().size();
   TUSK_CO_TRY(request.getHow() == wire::SetXattrRequest::How::REMOVE ? CheckXattrSize(name.size() + value_bytes)
                                                                      : CheckSettableXattr(path, name, value_bytes));

@@ -1,10 +1,11 @@
 // truncate: blocks beyond the new length go at once; a block that is cut in its middle is recovered to its new length by its
-// DataNodes, and until then the NameNode has the file's lease. A block that snapshots have stays as it is, and the file has less
-// of it.
+// DataNodes, and until then the NameNode has the file's lease. A block that snapshots or a stripe have stays as it is, and the file
+// has less of it.
 #include "common/fault/rare_branch.h"
 #include "dfs/namenode/file_recovery.h"
 #include "dfs/namenode/namespace/history.h"
 #include "dfs/namenode/namespace/quota.h"
+#include "dfs/namenode/namespace/stripes.h"
 #include "dfs/namenode/ops/operation.h"
 #include "dfs/protocol/path.h"
 
@@ -24,7 +25,7 @@ Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::TRUNC
   file.inode.modified_ms = context.time_ms;
   const uint64_t cut = file.inode.length > length ? file.inode.length - length : 0;
   if (cut > 0) Charge(tx, file.id, file.inode, {0, -static_cast<int64_t>(cut) * file.inode.replication});
-  if (cut > 0 && History(tx).NeedsBlock(file.id, file.inode, *file.last)) {
+  if (cut > 0 && (History(tx).NeedsBlock(file.id, file.inode, *file.last) || StripeOf(tx, *file.last))) {
     fault::Reached<"a block that a snapshot has is truncated">();
     file.last->length -= cut;
     file.last->excess += cut;
@@ -56,7 +57,7 @@ Status FillTruncate(Core& core, const std::string& path, uint64_t length, edit::
   edit.setLength(length);
   uint64_t begin = 0;
   for (const BlockRecord& block : FileBlocks(core.state->view(), file.id)) {
-    if (begin < length && length < begin + block.length) {
+    if (begin < length && length < begin + block.length && !core.blocks.blocks().StaysEncoded(block.id)) {
       const LocatedBlock located = core.blocks.locator.LocateToReopen(block);
       if (located.locations.empty() || located.corrupt) {
         return Unavailable("cannot truncate " + path + ": no DataNode that holds the block to be cut is alive");

@@ -8,6 +8,7 @@ namespace {
 
 constexpr uint64_t kOpenBlockFlag = 2;
 constexpr uint64_t kExcessFlag = 4;  // a number follows
+constexpr uint64_t kStripeFlag = 8;  // as well
 
 }  // namespace
 
@@ -22,7 +23,8 @@ uint32_t BlockKeyIndex(std::string_view key) { return BigEndian32(key.substr(9, 
 
 std::string Encode(const BlockRecord& block) {
   ByteWriter out;
-  out.Number((block.under_construction ? kOpenBlockFlag : 0) | (block.excess != 0 ? kExcessFlag : 0));
+  out.Number((block.under_construction ? kOpenBlockFlag : 0) | (block.excess != 0 ? kExcessFlag : 0) |
+             (block.stripe != BlockId() ? kStripeFlag : 0));
   out.Number(block.id.value());
   out.Number(block.generation.value());
   out.Number(block.next_generation.value());
@@ -33,6 +35,7 @@ std::string Encode(const BlockRecord& block) {
     for (const DataNodeId node : block.nodes) out.Number(node.value());
   }
   if (block.excess != 0) out.Number(block.excess);
+  if (block.stripe != BlockId()) out.Number(block.stripe.value() - block.id.value());
   return out.Take();
 }
 
@@ -50,6 +53,7 @@ std::optional<BlockRecord> DecodeBlock(std::string_view bytes) {
     for (uint64_t left = in.Number(); left > 0 && in.ok(); --left) block.nodes.emplace_back(in.Number());
   }
   if ((flags & kExcessFlag) != 0) block.excess = in.Number();
+  if ((flags & kStripeFlag) != 0) block.stripe = BlockId(block.id.value() + in.Number());
   return IfWhole(in, std::move(block));
 }
 

@@ -19,6 +19,8 @@ struct BlockRecord {
   bool under_construction = false;
   std::vector<DataNodeId> nodes{};  // under construction: its pipeline as last agreed; these may have replicas
   uint64_t excess = 0;  // its replicas have so many bytes more: the file was truncated, and snapshots have what was cut off
+  // The last stripe that it has joined. It is a member as long as that stripe exists.
+  BlockId stripe{};
   uint64_t stored() const { return length + excess; }  // bytes of a replica
   bool operator==(const BlockRecord&) const = default;
 };

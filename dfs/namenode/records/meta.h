@@ -8,8 +8,12 @@
 
 namespace tusk::dfs::namenode {
 
+inline constexpr uint64_t kStateFormat = 2;
+// A state has this format from its first stripe on, so that releases which would delete the parity refuse it.
+inline constexpr uint64_t kStateFormatWithStripes = 3;
+
 struct Meta {
-  uint64_t format = 2;
+  uint64_t format = kStateFormat;
   uint64_t applied = 0;  // index of the last applied entry
   uint64_t next_inode = 2;
   uint64_t next_block = 1u << 30;

@@ -18,6 +18,7 @@
 //   A | be64(DataNode)                        -> NodeAdminRecord: a node in decommission or maintenance
 //   P | be64(inode)                           -> nothing: below it replicas are to move where policies want them
 //   O | name                                  -> text: a part of what operators have said (operator_state.h)
+//   W, C, F                                   -> stripes, erasure coding policies, and their totals (stripe.h)
 //   T                                         -> LeaderRecord: the term of the last entry
 //   M                                         -> Meta: counters and the applied index
 //
@@ -37,6 +38,7 @@
 #include "dfs/namenode/records/node_order.h"
 #include "dfs/namenode/records/quota.h"
 #include "dfs/namenode/records/snapshot.h"
+#include "dfs/namenode/records/stripe.h"
 
 namespace tusk::dfs::namenode {
 

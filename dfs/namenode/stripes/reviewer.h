@@ -1,0 +1,50 @@
+// Ends stripes. It goes through all of them again and again, some at a time, and dissolves those that should not stay
+// (decisions.h). Their blocks then get their replicas back as any block does, while the stripe still protects them.
+//
+// Invariant: a stripe is dropped only when each of its blocks that a file or snapshot has is on as many confirmed nodes, and in as
+//            many racks, as it needs without the stripe. This also holds for a stripe that an earlier leader did not commit, because
+//            another copy of the NameNode's directory may have committed it.
+// Thread:    namespace loop.
+// Recovery:  volatile. The first pass of a new leader finds the stripes that are dissolving or were not committed.
+#pragma once
+
+#include <set>
+#include <vector>
+
+#include "common/base/clock.h"
+#include "common/runtime/task.h"
+#include "dfs/namenode/stripes/encoder.h"
+
+namespace tusk::dfs::namenode {
+
+class StripeReviewer {
+ public:
+  // The next pass begins without its pause.
+  void Hurry() { is_hurried_ = true; }
+  // The stripe has lost a member to a deletion, and is looked at out of turn.
+  void Add(BlockId stripe);
+  Task<void> Step(Core& core, const StripeEncoder& encoder);
+
+ private:
+  std::vector<BlockId> NextToReview(const Core& core);
+  bool IsBusy(const Core& core) const;
+  Dissolution Judge(const Core& core, const Stripe& stripe, size_t usable_nodes) const;
+  Task<void> DropFinished(Core& core);
+
+  std::optional<TimePoint> began_;  // to work
+  std::set<BlockId> changed_;
+  std::set<BlockId> ending_;  // to be dropped when their blocks have replicas
+  BlockId next_ending_;
+  TimePoint ended_at_;  // when one was last dissolved or dropped
+  // The pass:
+  std::optional<BlockId> after_;  // nothing: it pauses
+  size_t steps_ = 0;
+  TimePoint next_pass_;
+  bool is_hurried_ = false;
+};
+
+// A pass of so many steps is followed by a pause of at least as long as they took.
+Duration PauseAfterPass(const Core& core, size_t steps);
+inline constexpr std::chrono::milliseconds kErasureStepInterval{100};
+
+}  // namespace tusk::dfs::namenode
