@@ -17,7 +17,6 @@ constexpr Missing kMissing[] = {
      "small files cost little here, and no job reads har://; to pack them for keeping, use tar and `hadoop fs -put -`"},
     {"cacheadmin", "what is read often stays in the memory of the DataNodes' machines by itself"},
     {"crypto", "there are no encryption zones; use disks that encrypt"},
-    {"ec", "there is no erasure coding; `hdfs dfs -setrep` says how many replicas a file has"},
     {"zkfc", "the NameNodes elect the active one themselves; `hdfs haadmin -getAllServiceState` shows it"},
     {"journalnode", "the NameNodes replicate their log themselves: docs/cluster/high-availability.md"},
     {"mover", "replicas move to the storage of their policy by themselves"},

@@ -241,6 +241,7 @@ std::vector<Command> Commands(const Arguments& all_words, const LinkedParts& par
        {"haadmin", "Standby NameNodes and JobTrackers: status, -failover, member add ... (as `hdfs haadmin`)", RunHaAdmin},
        {"balancer", "Moves replicas from full DataNodes to empty ones: status, start, pause", dfs::RunBalancer},
        {"storagepolicies", "Which files are stored on SSD, disk or archive: -setStoragePolicy ...", dfs::RunStoragePolicies},
+       {"ec", "Erasure coding stores cold files in half the space: set, unset, get, list, status", dfs::RunErasureCoding},
        {"version", "The version of this program", nullptr}});
   add("Find and fix problems",
       {{"doctor", "Everything that is wrong with the cluster, each with its cause and the command to run", RunDoctor},

@@ -14,6 +14,16 @@ Status CopyStoragePolicy(FileSystem& fs, const FileStatus& original, const FileS
   return fs.SetStoragePolicy(copy.path, StoragePolicyOrHot(original.storage_policy).id);
 }
 
+// An inherited policy needs no copy: it applies to whatever ends up in the original's place, and encoding comes later.
+Status CopyErasurePolicy(FileSystem& fs, const FileStatus& original, const FileStatus& copy) {
+  const Result<ErasurePolicy> wanted = fs.GetErasurePolicy(original.path);
+  if (wanted.status().code() == Code::kUnimplemented) return OkStatus();
+  TUSK_TRY(wanted.status());
+  if (wanted->directory.empty()) return OkStatus();
+  TUSK_ASSIGN(const ErasurePolicy inherited, fs.GetErasurePolicy(std::string(PathParent(original.path))));
+  return inherited == *wanted ? OkStatus() : fs.SetErasurePolicy(copy.path, wanted->code);
+}
+
 // Only a member may set a group, but whoever may write to a directory inherits its group. So the copy of somebody else goes into
 // the original, or beside an original file, and out again, in one step that nobody can observe.
 Status CopyGroup(FileSystem& fs, const FileStatus& original, const FileStatus& copy) {
@@ -43,6 +53,7 @@ Status CopyDirectoryAttributes(FileSystem& fs, const std::string& original, cons
   TUSK_ASSIGN(const FileStatus wanted, fs.Stat(original));
   TUSK_ASSIGN(const FileStatus found, fs.Stat(copy));
   TUSK_TRY(CopyStoragePolicy(fs, wanted, found));
+  TUSK_TRY(CopyErasurePolicy(fs, wanted, found));
   TUSK_TRY(CopyGroup(fs, wanted, found));
   return CopyPermissions(fs, original, copy);
 }

@@ -6,6 +6,7 @@ tusk_library(dfs_shell
     admin_commands.cc
     commands.cc
     debug_command.cc
+    erasure/command.cc
     verb.cc
     admin/all.cc
     admin/datanode.cc
@@ -19,6 +20,9 @@ tusk_library(dfs_shell
     copy_trees.cc
     dfsadmin.cc
     each_file.cc
+    erasure/hdfs_verbs.cc
+    erasure/policy_lookup.cc
+    erasure/status.cc
     follow.cc
     find_expression.cc
     format.cc
@@ -27,6 +31,7 @@ tusk_library(dfs_shell
     fsck/lost_found.cc
     fsck/report.cc
     fsck/storage_summary.cc
+    fsck/stripes.cc
     glob.cc
     in_flight.cc
     local_file.cc

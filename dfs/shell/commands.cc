@@ -4,11 +4,14 @@
 
 #include <iostream>
 
+#include "common/base/clock.h"
 #include "common/base/try.h"
 #include "common/cli/command_line.h"
 #include "common/observe/logging.h"
 #include "dfs/client/admin.h"
 #include "dfs/client/uri.h"
+#include "dfs/protocol/settings.h"
+#include "dfs/shell/erasure/command.h"
 #include "dfs/shell/fsck/fsck.h"
 #include "dfs/shell/settings_orders.h"
 #include "dfs/shell/shell_options.h"
@@ -35,6 +38,19 @@ std::optional<int> RunSettings(std::vector<std::string> args, const config::Conf
 int RunStoragePolicies(std::vector<std::string> args, const config::Config& config) {
   return shell::StoragePolicyOrder(
       args, [&] { return ConnectShell(config); }, std::cout, std::cerr);
+}
+
+int RunErasureCoding(std::vector<std::string> args, const config::Config& config) {
+  const auto connect_admin = [&]() -> Result<std::shared_ptr<Admin>> {
+    TUSK_ASSIGN(ClientOptions options, ShellOptions(config));
+    return Admin::Connect(std::move(options));
+  };
+  return shell::RunErasureCommand(args, {.connect = [&] { return ConnectShell(config); },
+                                         .connect_admin = connect_admin,
+                                         .rules = {config.Get(kEcMinAge), config.Get(kPackedBlockBytes)},
+                                         .now_ms = Clock::System().WallMillis(),
+                                         .out = std::cout,
+                                         .err = std::cerr});
 }
 
 int RunFsck(std::vector<std::string> args, const config::Config& config) {

@@ -1,4 +1,4 @@
-// `tusk dfs`, `dfsadmin`, `balancer`, `fsck`, `storagepolicies`, `debug`, `lsSnapshottableDir`, `lsSnapshot`, `snapshotDiff`:
+// `tusk dfs`, `dfsadmin`, `balancer`, `fsck`, `storagepolicies`, `ec`, `debug`, `lsSnapshottableDir`, `lsSnapshot`, `snapshotDiff`:
 // Hadoop's verbs, outputs and exit codes.
 //
 // Each takes the words after its own name and answers the exit code (common/cli/command_line.h): 0 done, 1 failed (-test: no),
@@ -20,6 +20,7 @@ int RunBalancer(std::vector<std::string> args, const config::Config& config);
 // `tusk config ORDER ...`; nothing: no order, but a question about this program's own configuration.
 std::optional<int> RunSettings(std::vector<std::string> args, const config::Config& config);
 int RunStoragePolicies(std::vector<std::string> args, const config::Config& config);
+int RunErasureCoding(std::vector<std::string> args, const config::Config& config);
 int RunDebug(std::vector<std::string> args, const config::Config& config);
 int RunFsck(std::vector<std::string> args, const config::Config& config);
 int RunSnapshots(std::string_view command, std::vector<std::string> args, const config::Config& config);

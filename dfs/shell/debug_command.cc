@@ -38,7 +38,7 @@ Status CloseAbandonedFile(RemoteFileSystem& fs, const std::string& path, uint32_
   TUSK_ASSIGN(const FileStatus file, fs.Stat(path));
   TUSK_ASSIGN(const LocatedFile located, fs.Locate(path, file.length - std::min<uint64_t>(file.length, 1), 1));
   const std::vector<LocatedBlock>& end = located.blocks;
-  const bool is_end_lost = !end.empty() && end.back().locations.empty();
+  const bool is_end_lost = !end.empty() && end.back().locations.empty() && end.back().decoders.empty();
   std::cout << "recovery was forced: " << path << " keeps its first " << (is_end_lost ? end.back().offset : file.length)
             << " bytes, and any after them are lost\n";
   if (is_end_lost)

@@ -7,6 +7,7 @@
 #include "common/base/json_writer.h"
 #include "common/base/units.h"
 #include "dfs/protocol/address_text.h"
+#include "dfs/shell/erasure/status.h"
 #include "dfs/shell/format.h"
 
 namespace tusk::dfs::shell {
@@ -61,6 +62,15 @@ std::string NodeText(const NodeReport& node) {
   for (const FolderReport& folder : node.folders) text += FolderText(folder);
   text += "\n\n";
   return text;
+}
+
+std::string StripesReportText(const ErasureReport& report) {
+  if (report.stripes == 0) return "";
+  std::string text = "\nErasure Coded Stripes:\n\tStripes: " + std::to_string(report.stripes);
+  text += "\n\tDegraded stripes: " + std::to_string(report.degraded) + "\n\tLost stripes: " + std::to_string(report.lost);
+  text += "\n\tDissolving stripes: " + std::to_string(report.dissolving) + "\n\tWeakest stripe: " + MarginText(report.margin);
+  text += "\n\tEncoded: " + BothUnits(report.data_bytes) + "\n\tStored: " + BothUnits(report.stored_bytes());
+  return text + "\n\tStored if replicated: " + BothUnits(report.replicated_bytes);
 }
 
 bool IsFiltered(const NodeFilter& filter) { return std::find(filter.begin(), filter.end(), true) != filter.end(); }
@@ -165,6 +175,7 @@ std::string AdminReportText(const ClusterReport& report, const NodeFilter& filte
   text += "\n\tPending replication blocks: " + std::to_string(report.pending_replication);
   text += "\n\tPending deletion blocks: " + std::to_string(report.pending_deletion);
   text += "\n\tBlocks moving to less full nodes: " + std::to_string(report.moving);
+  text += StripesReportText(report.erasure);
   text += "\n\n-------------------------------------------------\n";
   return text + NodesText(report, filter);
 }
@@ -190,6 +201,7 @@ std::string AdminReportJson(const ClusterReport& report, const NodeFilter& filte
     json.Add("under_replicated", report.under_replicated, "over_replicated", report.over_replicated, "missing", report.missing);
     json.Add("corrupt_replicas", report.corrupt_replicas, "pending_replication", report.pending_replication);
     json.Add("pending_deletion", report.pending_deletion, "moving", report.moving, "open_files", report.open_files);
+    if (report.erasure.stripes > 0) json.Object("erasure_coding", [&] { AddErasureReport(report.erasure, json); });
     json.Array("nodes", JsonWriter::kLines, [&] {
       for (const NodeReport& node : report.nodes) {
         if (IsWanted(node, filter)) json.Object([&] { AddNode(node, json); });

@@ -43,8 +43,10 @@ ListWidths WidthsOf(std::span<const FileStatus> files, bool human, ListWidths wi
   return widths;
 }
 
-std::string ListLine(const FileStatus& file, const ListWidths& widths, const ListStyle& style) {
-  const std::string erasure_coding = style.erasure_coding ? Left(file.is_directory ? "" : "Replicated", 10) + " " : "";
+std::string ListLine(const FileStatus& file, const ListWidths& widths, const ListStyle& style, const ErasurePolicy& policy) {
+  const char* const otherwise = file.is_directory && policy.directory.empty() ? "" : "Replicated";
+  const std::string erasure_coding =
+      style.erasure_coding ? Left(policy.code.encodes() ? Name(policy.code) : otherwise, 10) + " " : "";
   const std::string path = file.symlink.empty() ? file.path : file.path + " -> " + file.symlink;
   return ModeText(file) + (file.has_acl ? "+" : " ") + Right(ReplicationText(file), widths.replication) + " " +
          Left(file.owner, widths.owner) + " " + Left(file.group, widths.group) + " " + erasure_coding +
@@ -108,13 +110,14 @@ std::string FormatStat(std::string_view format, const FileStatus& file) {
   return out;
 }
 
-void ToJson(const FileStatus& file, JsonWriter& json) {
+void ToJson(const FileStatus& file, JsonWriter& json, const ErasurePolicy& policy) {
   json.Object([&] {
     json.Add("path", file.path, "type", file.is_directory ? "directory" : file.symlink.empty() ? "file" : "symlink");
     json.AddUnlessEmpty("symlink", file.symlink);
     json.Add("length", file.length, "replication", file.replication, "block_size", file.block_size);
     json.Add("modified_ms", file.modified_ms, "accessed_ms", file.accessed_ms, "owner", file.owner, "group", file.group);
     json.Add("mode", Octal(file.mode), "children", file.children, "under_construction", file.under_construction);
+    if (!policy.directory.empty()) json.Add("ec", Name(policy.code));
   });
 }
 

@@ -21,7 +21,7 @@ struct ListStyle {
   bool human = false, access_time = false, hide_unprintable = false, erasure_coding = false;
 };
 // "-rw-r--r--   3 ann staff       1366 2024-01-31 12:05 /a/b"
-std::string ListLine(const FileStatus& file, const ListWidths& widths, const ListStyle& style);
+std::string ListLine(const FileStatus& file, const ListWidths& widths, const ListStyle& style, const ErasurePolicy& policy = {});
 std::string Printable(std::string_view path);  // with ? for control bytes
 
 std::string LocalMinutes(int64_t ms);  // "2024-01-31 12:05", local time
@@ -30,6 +30,7 @@ std::string UtcSeconds(int64_t ms);    // "2024-01-31 12:05:09", UTC
 std::string BinaryText(uint64_t number, std::string_view unit, int decimals);
 std::string SizeText(uint64_t bytes, bool human);                         // "1366" or "1.3 K"
 std::string FormatStat(std::string_view format, const FileStatus& file);  // %a %A %b %F %g %n %o %r %u %x %X %y %Y %%
-void ToJson(const FileStatus& file, JsonWriter& json);                    // an object
+// Writes an object, which has the policy only if one is set.
+void ToJson(const FileStatus& file, JsonWriter& json, const ErasurePolicy& policy = {});
 
 }  // namespace tusk::dfs::shell

@@ -117,6 +117,31 @@ Status FakeFileSystem::SetStoragePolicy(const std::string& path, uint8_t policy)
   return OkStatus();
 }
 
+Status FakeFileSystem::SetErasurePolicy(const std::string& path, std::optional<dfs::ErasureCode> code) {
+  TUSK_ASSIGN(const FileStatus file, Stat(path));
+  if (!file.is_directory) return Status(Code::kNotADirectory, path + " is a file");
+  const std::string name(dfs::kErasurePolicyAttribute);
+  std::lock_guard lock(state_->mutex);
+  dfs::namenode::Xattrs& xattrs = state_->FindFollowed(file.path)->xattrs;
+  if (code) return dfs::namenode::SetXattr(xattrs, {name, Name(*code)}, dfs::XattrWrite::kAny);
+  return dfs::namenode::RemoveXattr(xattrs, name).ok() ? OkStatus() : FailedPrecondition(path + " has no policy of its own");
+}
+
+Result<dfs::ErasurePolicy> FakeFileSystem::GetErasurePolicy(const std::string& raw) {
+  TUSK_ASSIGN(std::string path, state_->Follow(raw));
+  std::lock_guard lock(state_->mutex);
+  if (!state_->Find(path)) return NotFound(path + " does not exist");
+  for (;; path = std::string(dfs::PathParent(path))) {
+    const auto node = state_->Find(path);
+    for (const dfs::Xattr& xattr : node ? node->xattrs : dfs::namenode::Xattrs()) {
+      if (xattr.name != dfs::kErasurePolicyAttribute) continue;
+      TUSK_ASSIGN(const dfs::ErasureCode code, dfs::ParseErasurePolicy(xattr.value));
+      return dfs::ErasurePolicy{code, path};
+    }
+    if (path == "/") return dfs::ErasurePolicy();
+  }
+}
+
 Status FakeFileSystem::CheckAccess(const std::string& path, uint8_t access) {
   TUSK_ASSIGN(const FileStatus file, Stat(path));
   const int bits = file.owner == state_->options.user ? file.mode >> 6 : file.mode;
@@ -132,7 +157,8 @@ Status FakeFileSystem::SetReplication(const std::string& raw, uint16_t replicati
   if (!node) return NotFound(path + " does not exist");
   if (node->status.is_directory) return Status(Code::kIsADirectory, path + " is a directory");
   node->status.replication = replication;
-  state_->CutIntoBlocks(*node);
+  const dfs::StripeStatus stripe = node->blocks.empty() ? dfs::StripeStatus() : node->blocks.front().stripe;
+  if (stripe.id == 0 || replication > stripe.code.parity + 1) state_->CutIntoBlocks(*node);
   return OkStatus();
 }
 

@@ -89,6 +89,8 @@ class FakeFileSystem final : public dfs::FileSystem {
   Result<dfs::UserQuotas> ListUserQuotas() override;
   Status SetStoragePolicy(const std::string& path, uint8_t policy) override;
   Status SatisfyStoragePolicy(const std::string& path) override { return Stat(path).status(); }
+  Status SetErasurePolicy(const std::string& path, std::optional<dfs::ErasureCode> code) override;
+  Result<dfs::ErasurePolicy> GetErasurePolicy(const std::string& path) override;
   Result<dfs::ContentSummary> Summary(const std::string& path) override;
   Status AllowSnapshots(const std::string& path, bool allow) override;
   Result<std::string> CreateSnapshot(const std::string& path, const std::string& name) override;

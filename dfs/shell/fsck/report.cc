@@ -4,6 +4,7 @@
 
 #include "common/seqfile/writable.h"
 #include "dfs/protocol/address_text.h"
+#include "dfs/shell/fsck/stripes.h"
 
 namespace tusk::dfs::shell {
 namespace {
@@ -50,6 +51,7 @@ std::string BlockLine(size_t index, const LocatedBlock& block, const BlockVerdic
   std::string line = std::to_string(index) + ". " + BlockName(block.block) + " len=" + CountText(block.block.length);
   if (verdict.missing) return line + " MISSING!\n";
   line += " Live_repl=" + CountText(verdict.live);
+  if (verdict.encoded) line += " " + StripeWords(block.stripe);
   if (options.locations || options.racks || options.replica_details) line += Locations(block, options, details);
   return line + "\n";
 }
@@ -89,9 +91,17 @@ BlockVerdict JudgeBlock(const FileStatus& file, const LocatedBlock& block, const
       ++(leaving->second == NodeAdminState::kDecommissioned ? verdict.decommissioned : verdict.decommissioning);
     }
   }
-  verdict.corrupt = block.corrupt;
-  verdict.missing = !block.corrupt && block.locations.empty();
+  verdict.encoded = block.stripe.id != 0;
+  const bool is_decodable = !block.decoders.empty() || (verdict.encoded && block.stripe.margin >= 0);
+  verdict.decoded = is_decodable && (block.corrupt || block.locations.empty());
+  verdict.corrupt = !verdict.decoded && block.corrupt;
+  verdict.missing = !verdict.decoded && !block.corrupt && block.locations.empty();
   if (verdict.damaged()) return verdict;
+  if (verdict.encoded) {
+    verdict.degraded = verdict.decoded || block.stripe.margin < block.stripe.code.parity;
+    verdict.lacking = verdict.decoded ? 1 : 0;
+    return verdict;
+  }
   const uint64_t all = block.locations.size();
   verdict.lacking = all < file.replication ? file.replication - all : 0;
   verdict.surplus = verdict.live > file.replication ? verdict.live - file.replication : 0;
@@ -112,7 +122,16 @@ void FsckTally::AddFile(const LocatedFile& file, const FsckCluster& cluster) {
     const BlockVerdict verdict = JudgeBlock(file.status, block, cluster);
     ++blocks;
     replicas += block.locations.size();
-    expected_replicas += file.status.replication;
+    expected_replicas += verdict.encoded ? 1 : file.status.replication;
+    if (verdict.encoded) {
+      ++encoded;
+      encoded_bytes += block.block.length;
+      encoded_replicas += block.locations.size();
+      degraded += verdict.degraded ? 1 : 0;
+      decoded += verdict.decoded ? 1 : 0;
+      undecodable += verdict.damaged() ? 1 : 0;
+      margin = std::min<int>(margin, block.stripe.margin);
+    }
     readable += verdict.damaged() ? 0 : 1;
     under += verdict.lacking > 0 ? 1 : 0;
     over += verdict.surplus > 0 ? 1 : 0;
@@ -134,20 +153,21 @@ std::string FsckFileText(const LocatedFile& file, const FsckCluster& cluster, co
   const FileStatus& status = file.status;
   const bool shown = options.files || options.blocks || (options.open_files && status.under_construction);
   std::string text, block_lines;
-  if (shown) {
-    text = status.path + " " + CountText(status.length) +
-           " bytes, replicated: replication=" + std::to_string(status.replication) + ", " + std::to_string(file.blocks.size()) +
-           " block(s)" + (status.under_construction ? ", OPENFORWRITE" : "") + ": ";
-  }
-  const std::string before = shown ? "" : status.path + ": ";
   FsckTally tally;
   tally.AddFile(file, cluster);
+  if (shown) {
+    text = status.path + " " + CountText(status.length) + " bytes, " + EncodingWords(file) +
+           "replication=" + std::to_string(status.replication) + ", " + std::to_string(file.blocks.size()) + " block(s)" +
+           (status.under_construction ? ", OPENFORWRITE" : "") + ": ";
+  }
+  const std::string before = shown ? "" : status.path + ": ";
   for (size_t i = 0; i < file.blocks.size(); ++i) {
     const LocatedBlock& block = file.blocks[i];
     const BlockVerdict verdict = JudgeBlock(status, block, cluster);
     const std::string name = BlockName(block.block);
     if (verdict.corrupt) text += (shown ? "\n" : "") + status.path + ": CORRUPT block " + name + "\n";
-    if (verdict.lacking > 0) {
+    if (verdict.degraded) text += before + DegradedLine(block, verdict);
+    if (verdict.lacking > 0 && !verdict.encoded) {
       text += before + " Under replicated " + name + ". Target Replicas is " + std::to_string(status.replication) +
               " but found " + CountText(verdict.live) + " live replica(s), " + CountText(verdict.decommissioned) +
               " decommissioned replica(s), " + CountText(verdict.decommissioning) + " decommissioning replica(s).\n";
@@ -169,7 +189,7 @@ std::string FsckFileText(const LocatedFile& file, const FsckCluster& cluster, co
   // The NameNode does not learn of a sync, so it may count 0 B for a block that had data.
   if (status.under_construction && !file.blocks.empty() && JudgeBlock(status, file.blocks.back(), cluster).damaged())
     text += status.path + ": the file is open, so that size lacks the bytes that were synced to its last block\n";
-  if (shown && tally.damaged_files == 0 && tally.under == 0 && tally.misplaced == 0) text += " OK\n";
+  if (shown && tally.damaged_files == 0 && tally.under == 0 && tally.misplaced == 0 && tally.degraded == 0) text += " OK\n";
   return text + block_lines + (block_lines.empty() ? "" : "\n");
 }
 
@@ -182,6 +202,7 @@ void ToJson(const LocatedFile& file, const FsckCluster& cluster, JsonWriter& jso
       json.Object([&] {
         json.Add("name", BlockName(block.block), "length", block.block.length, "missing", verdict.missing);
         json.Add("corrupt", verdict.corrupt, "missing_replicas", verdict.lacking);
+        if (verdict.encoded) json.Object("stripe", [&] { AddStripe(block.stripe, json); });
         json.Array("locations", block.locations,
                    [&](const DataNodeInfo& node) { json.Object("address", AddressText(node), "rack", node.rack); });
       });
@@ -223,14 +244,15 @@ std::string FsckReportText(const FsckTally& tally, const FsckCluster& cluster, u
   text += line("Under-replicated blocks", share(tally.under, tally.blocks));
   text += line("Mis-replicated blocks", "\t" + share(tally.misplaced, tally.blocks));
   text += line("Default replication factor", CountText(default_replication));
-  text += line(
-      "Average block replication",
-      seqfile::FractionText(tally.blocks == 0 ? 0.0F : static_cast<float>(tally.replicas) / static_cast<float>(tally.blocks)));
+  const uint64_t replicated = tally.blocks - tally.encoded;
+  const auto replicas = static_cast<float>(tally.replicas - tally.encoded_replicas);
+  text += line("Average block replication",
+               seqfile::FractionText(replicated == 0 ? 0.0F : replicas / static_cast<float>(replicated)));
   text += line("Missing blocks", "\t" + CountText(tally.missing)) + line("Corrupt blocks", "\t" + CountText(tally.corrupt));
   text += line("Missing replicas", "\t" + share(tally.lacking_replicas, tally.expected_replicas));
   if (tally.decommissioned > 0) text += line("DecommissionedReplicas", CountText(tally.decommissioned));
   if (tally.decommissioning > 0) text += line("DecommissioningReplicas", CountText(tally.decommissioning));
-  return text + line("Blocks queued for replication", CountText(cluster.queued));
+  return text + line("Blocks queued for replication", CountText(cluster.queued)) + EncodedBlocksText(tally);
 }
 
 void AddFsckReport(const FsckTally& tally, const FsckCluster& cluster, JsonWriter& json) {
@@ -240,6 +262,7 @@ void AddFsckReport(const FsckTally& tally, const FsckCluster& cluster, JsonWrite
   json.Add("mis_replicated", tally.misplaced, "missing", tally.missing, "corrupt", tally.corrupt, "replicas", tally.replicas);
   json.Add("missing_replicas", tally.lacking_replicas, "data_nodes", cluster.nodes, "racks", cluster.racks);
   json.Add("pending_replication", cluster.queued);
+  if (tally.encoded > 0) json.Object("encoded", [&] { AddEncodedBlocks(tally, json); });
 }
 
 std::string BlockReportText(const BlockReport& report) {
@@ -263,7 +286,7 @@ std::string BlockReportText(const BlockReport& report) {
             replica.node.rack + " is " +
             (replica.state == ReplicaState::kLive ? "HEALTHY" : std::string(DetailText(replica.state))) + "\n";
   }
-  return text;
+  return text + StripeMembersText(report);
 }
 
 void ToJson(const BlockReport& report, JsonWriter& json) {
@@ -273,10 +296,12 @@ void ToJson(const BlockReport& report, JsonWriter& json) {
     json.Array("replicas", report.replicas, [&](const auto& replica) {
       json.Object("address", AddressText(replica.node), "rack", replica.node.rack, "state", DetailText(replica.state));
     });
+    if (report.stripe.id != 0) json.Object("stripe", [&] { AddStripeMembers(report, json); });
   });
 }
 
 bool IsHealthy(const BlockReport& report) {
+  if (report.stripe.id != 0 && report.stripe.margin >= 0) return true;
   return std::any_of(report.replicas.begin(), report.replicas.end(), [](const auto& replica) {
     return replica.state != ReplicaState::kDead && replica.state != ReplicaState::kCorrupt;
   });

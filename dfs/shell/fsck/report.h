@@ -46,6 +46,9 @@ struct BlockVerdict {
   uint64_t lacking = 0;        // replicas
   uint64_t surplus = 0;        // as well
   uint64_t lacking_racks = 0;  // all replicas lie on one, and there are more
+  bool encoded = false;        // it is a member of a stripe, and needs one replica
+  bool decoded = false;        // it has no intact replica, but its stripe gives its bytes
+  bool degraded = false;       // it can be read, but its stripe lacks members
   bool damaged() const { return missing || corrupt; }
 };
 BlockVerdict JudgeBlock(const FileStatus& file, const LocatedBlock& block, const FsckCluster& cluster);
@@ -55,6 +58,8 @@ struct FsckTally {
   uint64_t blocks = 0, readable = 0, under = 0, over = 0, misplaced = 0;
   uint64_t missing = 0, corrupt = 0, missing_bytes = 0, corrupt_bytes = 0, damaged_files = 0;
   uint64_t replicas = 0, expected_replicas = 0, lacking_replicas = 0, decommissioned = 0, decommissioning = 0;
+  uint64_t encoded = 0, encoded_bytes = 0, encoded_replicas = 0, degraded = 0, decoded = 0, undecodable = 0;
+  int margin = kMaxParity;  // the lowest of any stripe
 
   void AddFile(const LocatedFile& file, const FsckCluster& cluster);
   bool is_healthy() const { return missing == 0 && corrupt == 0; }

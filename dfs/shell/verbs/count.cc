@@ -6,6 +6,7 @@
 
 #include "common/base/json_writer.h"
 #include "common/text/ascii.h"
+#include "dfs/shell/erasure/policy_lookup.h"
 #include "dfs/shell/format.h"
 #include "dfs/shell/verb.h"
 
@@ -61,16 +62,21 @@ void RunCount(Shell& shell, const Arguments& arguments) {
     if (erasure) shell.out << "ERASURECODING_POLICY ";
     shell.out << "PATHNAME\n";
   }
+  PolicyLookup policies(shell.fs());
   for (const FileStatus& file : shell.Expand(arguments.words)) {
     const auto summary = shell.fs().Summary(file.path);
-    if (!summary.ok()) {
-      shell.Fail(file.path, summary.status());
+    const Result<ErasurePolicy> policy = erasure && summary.ok() ? policies.Of(file) : ErasurePolicy();
+    if (!summary.ok() || !policy.ok()) {
+      shell.Fail(file.path, summary.ok() ? policy.status() : summary.status());
       continue;
     }
     if (json) {
-      json.Next().Object("path", file.path, "directories", summary->directories, "files", summary->files, "length",
-                         summary->length, "space_consumed", summary->space_consumed, "quota", summary->quota, "quota_used",
-                         summary->quota_used, "space_quota", summary->space_quota, "space_quota_used", summary->space_quota_used);
+      json.Next().Object([&](JsonWriter& object) {
+        object.Add("path", file.path, "directories", summary->directories, "files", summary->files, "length", summary->length,
+                   "space_consumed", summary->space_consumed, "quota", summary->quota, "quota_used", summary->quota_used,
+                   "space_quota", summary->space_quota, "space_quota_used", summary->space_quota_used);
+        if (!policy->directory.empty()) object.Add("ec", Name(policy->code));
+      });
       continue;
     }
     if (by_type) {  // no directory has such a quota
@@ -83,7 +89,8 @@ void RunCount(Shell& shell, const Arguments& arguments) {
       shell.out << Column(SizeText(summary->directories, human), 12) << Column(SizeText(summary->files, human), 12)
                 << Column(SizeText(summary->length, human), 18);
     }
-    if (erasure) shell.out << Column(file.is_directory ? "EC:" : "Replicated", 20);
+    const char* const otherwise = file.is_directory && policy->directory.empty() ? "EC:" : "Replicated";
+    if (erasure) shell.out << Column(policy->code.encodes() ? "EC:" + Name(policy->code) : otherwise, 20);
     shell.out << shell.Shown(file.path) << '\n';
   }
 }
@@ -99,7 +106,7 @@ Verb CountVerb() {
                       {"u", "quotas only", ""},
                       {"h", "numbers as 1.5 K, 128 M", ""},
                       {"v", "with a header line", ""},
-                      {"e", "with the erasure coding policy: files are always replicated", ""},
+                      {"e", "with the erasure coding policy; `tusk ec status` says what is encoded", ""},
                       {"t", "with -q or -u, the quotas of storage types instead: there are none", "TYPES", "", "all"},
                       {"x", "accepted: what only snapshots hold is never counted", ""},
                       {"json", "an array of objects", ""}},

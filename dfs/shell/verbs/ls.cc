@@ -3,6 +3,7 @@
 
 #include "dfs/client/lookup.h"
 #include "dfs/protocol/path.h"
+#include "dfs/shell/erasure/policy_lookup.h"
 #include "dfs/shell/format.h"
 #include "dfs/shell/verb.h"
 
@@ -40,11 +41,13 @@ class Listing {
   }
 
   void Line(const FileStatus& file, const ListWidths& widths) {
-    if (json_) return ToJson(file, json_.Next());
+    const Result<ErasurePolicy> policy = shown_.erasure_coding ? policies_.Of(file) : ErasurePolicy();
+    if (!policy.ok()) return shell_.Fail(file.path, policy.status());
+    if (json_) return ToJson(file, json_.Next(), *policy);
     FileStatus named = file;
     named.path = shown_.hide_unprintable ? shell_.spelling.Of(file.path) : shell_.Shown(file.path);
     if (paths_only_ && shown_.hide_unprintable) named.path = Printable(named.path);
-    shell_.out << (paths_only_ ? named.path : ListLine(named, widths, shown_)) << '\n';
+    shell_.out << (paths_only_ ? named.path : ListLine(named, widths, shown_, *policy)) << '\n';
   }
 
   bool human() const { return shown_.human; }
@@ -98,6 +101,7 @@ class Listing {
   const ListStyle shown_;
   const Order order_;
   JsonLines json_;
+  PolicyLookup policies_{shell_.fs()};
 };
 
 void RunLs(Shell& shell, const Arguments& arguments) {
@@ -135,7 +139,7 @@ Verb LsVerb() {
                       {"S", "largest first", ""},
                       {"r", "in reverse order", ""},
                       {"u", "show, and sort by, the time of the last access", ""},
-                      {"e", "with the erasure coding policy: files are always replicated", ""},
+                      {"e", "with the erasure coding policy; `tusk ec status` says what is encoded", ""},
                       {"q", "? for what cannot be printed in a name", ""},
                       {"json", "an array of objects", ""}},
           .begins_at_home = true,

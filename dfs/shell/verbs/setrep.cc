@@ -12,16 +12,26 @@ namespace {
 
 constexpr std::chrono::milliseconds kPoll{200};
 
+// An encoded block gets replicas again only if they would survive more failures than its stripe.
+bool StaysEncoded(const LocatedBlock& block, uint16_t replication) {
+  return block.stripe.id != 0 && !block.stripe.is_dissolving && replication <= block.stripe.code.parity + 1;
+}
+
 Status AwaitReplicas(Shell& shell, const std::string& path, uint16_t replication) {
   shell.out << "Waiting for " << shell.Shown(path) << " ..." << std::flush;
+  size_t encoded = 0;
   while (true) {
     TUSK_ASSIGN(const LocatedFile file, shell.fs().Locate(path));
     bool reached = true;
-    for (const LocatedBlock& block : file.blocks) reached = reached && block.locations.size() == replication;
+    encoded = 0;
+    for (const LocatedBlock& block : file.blocks) {
+      encoded += StaysEncoded(block, replication) ? 1 : 0;
+      reached = reached && (StaysEncoded(block, replication) || block.locations.size() == replication);
+    }
     if (reached) break;
     std::this_thread::sleep_for(kPoll);
   }
-  shell.out << " done\n";
+  shell.out << " done" << (encoded == 0 ? "" : " (" + std::to_string(encoded) + " block(s) stay erasure coded)") << '\n';
   return OkStatus();
 }
 

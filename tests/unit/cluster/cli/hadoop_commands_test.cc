@@ -59,7 +59,8 @@ TEST(HadoopCommands, WhatIsNotThereIsRefusedWithWhatToUse) {
   EXPECT_EQ(InOurs("hadoop", {"distcp", "/a", "/b"}), (Words{"distcp", "/a", "/b"}));
   EXPECT_THAT(InOurs("hdfs", {"namenode", "-format"})[0], HasSubstr("nothing has to be formatted"));
   EXPECT_EQ(InOurs("hdfs", {"namenode"}), Words{"namenode"});
-  EXPECT_THAT(InOurs("hdfs", {"ec", "-listPolicies"})[0], HasSubstr("no `hdfs ec`"));
+  EXPECT_THAT(InOurs("hdfs", {"crypto", "-listZones"})[0], HasSubstr("no `hdfs crypto`"));
+  EXPECT_EQ(InOurs("hdfs", {"ec", "-listPolicies"}), (Words{"ec", "-listPolicies"}));
 }
 
 }  // namespace
