@@ -51,6 +51,40 @@ void DiagnoseBlocks(const boost::json::object& status, std::vector<Finding>* fin
   }
 }
 
+void DiagnoseStripes(const boost::json::object& status, std::vector<Finding>* findings) {
+  const auto& coding = text::ObjectOf(status.if_contains("erasure_coding"));
+  const std::string dead = DeadNodes(status);
+  const std::string because =
+      dead.empty() ? "members are damaged, or on folders that have failed" : "these DataNodes are gone: " + dead;
+  const uint64_t lost = Blocks(coding, "lost"), degraded = Blocks(coding, "degraded");
+  if (lost > 0) {
+    findings->push_back({Severity::kCritical, "stripes-lost", Count(lost, "stripe"),
+                         "cannot be decoded: more blocks are missing than the parity replaces", because,
+                         "tusk fsck / -includeSnapshots    (names the files; then start the DataNodes)"});
+  }
+  if (degraded > 0) {
+    // With a lost stripe the margin is that stripe's, and says nothing about the others.
+    const int64_t margin = text::WholeOf(coding, "margin");
+    const std::string left = margin < 0    ? ""
+                             : margin == 0 ? "; one more failure can lose data"
+                                           : "; the weakest survives " + Count(static_cast<uint64_t>(margin), "more failure");
+    findings->push_back({margin == 0 ? Severity::kCritical : Severity::kWarning, "stripes-degraded", Count(degraded, "stripe"),
+                         std::string(degraded == 1 ? "is" : "are") + " degraded" + left, because,
+                         "tusk ec status    (a single missing block is rebuilt after ec.repair_delay)"});
+  }
+  if (const std::string obstacle = text::TextOf(coding, "obstacle"); !obstacle.empty()) {
+    const uint64_t waiting = Blocks(coding, "waiting_bytes");
+    findings->push_back(
+        {Severity::kWarning, "encoding-blocked", "erasure coding",
+         "is blocked: " + (waiting > 0 ? FormatBytes(waiting) + "B" : std::string("files")) + " below a policy stay replicated",
+         obstacle, "tusk ec status"});
+  } else if (const uint64_t stripes = Blocks(coding, "stripes"); stripes > 0 && Blocks(coding, "policies") == 0) {
+    findings->push_back({Severity::kAdvice, "stripes-without-policy", Count(stripes, "stripe"),
+                         "will be dissolved, and the replicas need more room",
+                         "no directory has an erasure coding policy any more", "tusk ec status"});
+  }
+}
+
 // What is neither used nor remaining is others': it counts as full.
 double FreeShare(const boost::json::object& of) {
   const double capacity = text::NumberOf(of, "capacity_bytes");
@@ -164,7 +198,10 @@ void DiagnoseFiles(const ClusterFacts& facts, std::vector<Finding>* findings) {
     return;
   }
   // In safe mode DataNodes are still expected back.
-  if (!text::FlagOf(status, "safe_mode")) DiagnoseBlocks(status, findings);
+  if (!text::FlagOf(status, "safe_mode")) {
+    DiagnoseBlocks(status, findings);
+    DiagnoseStripes(status, findings);
+  }
   DiagnoseSpace(status, findings);
   for (const auto& node : nodes) DiagnoseNode(text::ObjectOf(&node), facts, findings);
 }

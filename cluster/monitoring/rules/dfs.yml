@@ -79,6 +79,35 @@ groups:
         annotations:
           summary: '{{ $value }} replicas are damaged and could not be replaced for 15 minutes.'
           action: tusk fsck / names the files; their last good replica may be on a node that is away
+      - alert: StripesLost
+        expr: tusk_namenode_lost_stripes > 0 unless tusk_namenode_safe_mode == 1 unless on (instance) tusk_master_active == 0
+        for: 15s
+        labels: {severity: page, area: dfs}
+        annotations:
+          summary: '{{ $value }} stripes lack more blocks than their parity replaces; those blocks cannot be read.'
+          action: Start the DataNodes that had them (tusk dfsadmin -report -dead); tusk fsck / names the files
+      - alert: StripesAtRisk
+        expr: tusk_namenode_stripe_margin == 0 unless tusk_namenode_safe_mode == 1 unless on (instance) tusk_master_active == 0
+        for: 5m
+        labels: {severity: page, area: dfs}
+        annotations:
+          summary: A stripe survives no further failure, and has not been repaired for five minutes.
+          action: Stop no DataNode, and start those that are dead (tusk dfsadmin -report -dead); tusk ec status shows the repairs
+      - alert: StripesDegraded
+        # A stripe that lacks one block waits for ec.repair_delay, which this must exceed.
+        expr: tusk_namenode_degraded_stripes > 0 and tusk_namenode_degraded_stripes >= tusk_namenode_degraded_stripes offset 15m unless on (instance) tusk_master_active == 0
+        for: 30m
+        labels: {severity: warning, area: dfs}
+        annotations:
+          summary: '{{ $value }} stripes lack blocks, and no fewer than 15 minutes ago.'
+          action: tusk doctor and tusk dfsadmin -report; a repair needs a node with room that has no other block of the stripe
+      - alert: EncodingBlocked
+        expr: tusk_namenode_encoding_blocked == 1 unless on (instance) tusk_master_active == 0
+        for: 1h
+        labels: {severity: warning, area: dfs}
+        annotations:
+          summary: Files with an erasure coding policy stay replicated.
+          action: tusk ec status names the obstacle and its remedy
       - alert: DataNodeDown
         expr: up{job="datanode"} == 0
         for: 10s

@@ -47,6 +47,29 @@ class Doctor : public ::testing::Test {
 
 TEST_F(Doctor, FindsNothingWhereAllIsWell) { EXPECT_EQ(Kinds(), Strings{}); }
 
+TEST_F(Doctor, ReportsStripesByHowNearTheyAreToALoss) {
+  const auto kinds_of = [this](const char* figures) {
+    NameNode()["erasure_coding"] = boost::json::parse(figures);
+    return Kinds();
+  };
+  EXPECT_EQ(kinds_of(R"({"policies": 0, "stripes": 0, "margin": 0, "obstacle": ""})"), Strings{});
+  EXPECT_EQ(kinds_of(R"({"policies": 1, "stripes": 9, "margin": 3, "waiting_bytes": 7})"), Strings{});
+  ASSERT_EQ(kinds_of(R"({"policies": 1, "stripes": 9, "degraded": 2, "margin": 2})"), Strings{"stripes-degraded 2 stripes"});
+  EXPECT_EQ(Diagnose(facts_)[0].problem, "are degraded; the weakest survives 2 more failures");
+  EXPECT_EQ(Diagnose(facts_)[0].severity, Finding::Severity::kWarning);
+  ASSERT_EQ(kinds_of(R"({"policies": 1, "stripes": 9, "degraded": 1, "margin": 0})"), Strings{"stripes-degraded 1 stripe"});
+  EXPECT_EQ(Diagnose(facts_)[0].severity, Finding::Severity::kCritical);
+  EXPECT_EQ(kinds_of(R"({"policies": 1, "stripes": 9, "degraded": 2, "lost": 1, "margin": -1})"),
+            (Strings{"stripes-lost 1 stripe", "stripes-degraded 2 stripes"}));
+  EXPECT_EQ(kinds_of(R"({"policies": 0, "stripes": 9, "margin": 3})"), Strings{"stripes-without-policy 9 stripes"});
+}
+
+TEST_F(Doctor, SaysWhyFilesStayReplicated) {
+  NameNode()["erasure_coding"] = boost::json::parse(R"({"policies": 1, "waiting_bytes": 2048, "obstacle": "add DataNodes"})");
+  ASSERT_EQ(Kinds(), Strings{"encoding-blocked erasure coding"});
+  EXPECT_EQ(Diagnose(facts_)[0].cause, "add DataNodes");
+}
+
 TEST_F(Doctor, ReportsEachFlowThatFailsOrIsLateOnce) {
   const auto kinds_of = [this](const std::string& line) {
     for (const char* name : {"scheduler1", "scheduler2"})
