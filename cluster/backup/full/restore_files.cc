@@ -43,13 +43,17 @@ Status RemoveEmptyDirectories(dfs::FileSystem& files, const std::string& directo
   return OkStatus();
 }
 
-Status FreeAllInodes(const Context& context, uint64_t next_inode) {
+Status CheckHasNoFiles(const Context& context) {
   TUSK_ASSIGN(const dfs::ContentSummary present, context.files->Summary("/"));
   if (present.files > 0) {
     return FailedPrecondition("a whole backup needs an empty file system, and " + context.files->Uri() + " has " +
                               std::to_string(present.files) +
                               " files; restore a part of it with --path or --table, or delete them if this is the new cluster");
   }
+  return OkStatus();
+}
+
+Status FreeAllInodes(const Context& context, uint64_t next_inode) {
   TUSK_TRY(context.calls.ReserveInodes(next_inode));
   return RemoveEmptyDirectories(*context.files, "/");
 }
@@ -84,9 +88,11 @@ Result<RestoredFiles> RestoreAllFiles(const Context& context, BackupId id, const
   StagedTree tree(context, id, index, {.keeps_inodes = true});
   const std::string aside = tree.directory() + "/aside";
   TUSK_TRY(tree.Resume());
+  if (!tree.is_resumed()) TUSK_TRY(CheckHasNoFiles(context));
+  TUSK_ASSIGN(const bool is_built, files.Exists(aside));
+  if (!is_built) TUSK_TRY(tree.CheckRoom());
   if (!tree.is_resumed()) TUSK_TRY(FreeAllInodes(context, index.next_inode));
   if (how.prepare) TUSK_TRY(how.prepare());
-  TUSK_ASSIGN(const bool is_built, files.Exists(aside));
   if (!is_built) TUSK_TRY(tree.Build());
   if (how.trial)
     TUSK_TRY(tree.UnlessTakenOver(WritePausedWork(files, (is_built ? "" : tree.root()) + dfs::kTrialRestoreFile, *how.trial)));
@@ -135,6 +141,7 @@ Result<RestoredFiles> RestorePath(const Context& context, BackupId id, const Ind
   RestoredFiles restored{.closed_for = FindGuard(parents, to)};
   StagedTree tree(context, id, index, {.from = from, .is_closed = !restored.closed_for.empty()});
   TUSK_TRY(tree.Resume());
+  TUSK_TRY(tree.CheckRoom());
   TUSK_TRY(tree.Build());
   TUSK_ASSIGN(restored.lost, tree.Lost());
   const bool has_nothing = !restored.lost.empty() && !parents.back().is_directory;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <functional>
 #include <map>
 #include <utility>
 
@@ -9,9 +10,11 @@
 #include "common/base/field_codec.h"
 #include "common/base/random.h"
 #include "common/base/try.h"
+#include "common/base/units.h"
 #include "common/cli/progress.h"
 #include "common/storage/crc32c.h"
 #include "common/text/hex.h"
+#include "dfs/client/admin.h"
 #include "dfs/protocol/path.h"
 #include "mapreduce/distcp/parallel.h"
 
@@ -33,6 +36,13 @@ void TurnIntoPlaceholder(Entry& entry) {
 
 Status ForEachInParallel(const Segment& entries, const std::function<Status(size_t)>& visit) {
   return mr::distcp::ParallelFor(entries.size(), mr::distcp::kRequestThreads, visit);
+}
+
+Result<uint64_t> CountLiveDataNodes(const config::Config& config) {
+  TUSK_ASSIGN(dfs::ClientOptions options, dfs::ClientOptions::FromConfig(config));
+  TUSK_ASSIGN(const auto admin, dfs::Admin::Connect(std::move(options)));
+  TUSK_ASSIGN(const dfs::ClusterReport report, admin->Report());
+  return static_cast<uint64_t>(std::ranges::count(report.nodes, true, &dfs::NodeReport::live));
 }
 
 }  // namespace
@@ -78,6 +88,43 @@ Status StagedTree::UnlessTakenOver(Status status) const {
   return Aborted(directory_ +
                  " is gone, because another restore of the same files has taken it over or somebody has deleted it; "
                  "run one restore at a time");
+}
+
+Status StagedTree::CheckRoom() {
+  std::map<uint64_t, uint64_t, std::greater<>> bytes_by_replication;
+  TUSK_TRY(ForEachPart([&](const Part& part) {
+    for (const Entry& entry : part.entries) bytes_by_replication[entry.replication] += entry.length;
+    return OkStatus();
+  }));
+  uint64_t copied = 0;
+  if (is_resumed_) {
+    const Result<dfs::ContentSummary> staged = files_.Summary(directory_);
+    TUSK_TRY(UnlessTakenOver(staged.status()));
+    copied = staged->length;
+  }
+  // What an earlier run has copied is taken to be the files with the most replicas, so that the rest is never overestimated.
+  uint64_t length = 0;
+  for (auto& [replication, bytes] : bytes_by_replication) {
+    const uint64_t done = std::min(copied, bytes);
+    copied -= done;
+    bytes -= done;
+    length += bytes;
+  }
+  const auto needed_on = [&](uint64_t nodes) {
+    uint64_t needed = 0;
+    for (const auto& [replication, bytes] : bytes_by_replication) needed += bytes * std::min(replication, nodes);
+    return needed;
+  };
+  TUSK_ASSIGN(const dfs::FsStats room, files_.Stats());
+  // Without capacity no DataNode has registered yet, and the first write waits for one or says so.
+  if (room.capacity == 0 || needed_on(dfs::kMaxReplication) <= room.remaining) return OkStatus();
+  TUSK_ASSIGN(const uint64_t nodes, CountLiveDataNodes(context_.config));
+  if (needed_on(nodes) <= room.remaining) return OkStatus();
+  return Status(Code::kNoSpace, "the restore has to write " + FormatBytes(length) + "B, which take " +
+                                    FormatBytes(needed_on(nodes)) + "B with their replicas, and the DataNodes have " +
+                                    FormatBytes(room.remaining) +
+                                    "B free; even erasure coded files are restored with all replicas, so add room, or restore "
+                                    "one directory at a time with --path and let each be encoded");
 }
 
 Status StagedTree::Build() {

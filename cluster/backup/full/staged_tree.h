@@ -43,6 +43,8 @@ class StagedTree {
 
   // Takes over what an earlier run has done. That run may still be alive, but it can change nothing under the new name.
   Status Resume();
+  // kNoSpace: the cluster cannot hold the rest of the tree. Erasure coded files count with all their replicas too.
+  Status CheckRoom();
   Status Build();
   // Returns the paths in the backup of the files that Build has not restored, also in an earlier run.
   Result<std::vector<std::string>> Lost();

@@ -21,7 +21,7 @@ Entry EntryOf(dfs::LocatedFile file, const std::string& snapshot) {
   // A restore has left it in the place of a lost file, of which an older backup may have the last copy.
   entry.is_lost = !entry.symlink.empty() && entry.symlink == dfs::PathName(entry.path);
   for (const dfs::LocatedBlock& located : file.blocks)
-    entry.blocks.push_back({.block = located.block, .is_missing = located.locations.empty()});
+    entry.blocks.push_back({.block = located.block, .is_missing = located.locations.empty() && located.decoders.empty()});
   return entry;
 }
 

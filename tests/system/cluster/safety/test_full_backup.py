@@ -2,6 +2,7 @@
 import json
 import re
 import shlex
+import shutil
 import unittest
 from datetime import UTC, datetime, timedelta
 
@@ -46,6 +47,25 @@ class Backups(unittest.TestCase):
         self.assertTrue(self.restored("/file", first) == self.text)
         self.tusk("backups", "expire", self.repository, "--keep", "1")
         self.assertTrue(self.restored("/moved", last) == self.text[:-1] + "!")
+
+    def test_a_restore_brings_erasure_coding_policies_back(self):
+        self.tusk("dfs", "-mkdir", "-p", "/cold/hot")
+        self.tusk("ec", "set", "/cold", "RS-3-2")
+        self.tusk("ec", "set", "/cold/hot", "REPLICATION")
+        self.create()
+        self.tusk("backups", "restore", self.repository, "--path", "/cold", "--to", "/copy")
+        self.assertEqual(self.tusk("ec", "get", "/copy"), "RS-3-2 (set on /copy)\n")
+        self.assertEqual(self.tusk("ec", "get", "/copy/hot"), "REPLICATION (set on /copy/hot)\n")
+
+    def test_a_restore_is_refused_beforehand_if_the_replicas_do_not_fit(self):
+        self.create("files")
+        disk = shutil.disk_usage(self.cluster.scratch)
+        reserved = disk.free + disk.used // 2
+        with LocalCluster("--no-console", "--for-restore", "--set", f"dfs.datanode_reserved={reserved}", nodes=1) as full:
+            before = full.tusk("dfs", "-ls", "-R", "/")
+            for part in ["files"], ["--path", "/file"]:
+                self.assertRegex(full.refused("backups", "restore", self.repository, *part), r"which take 2\.\d+ ?MB with their replicas, and .* have 0 ?B free")
+            self.assertEqual(full.tusk("dfs", "-ls", "-R", "/"), before)
 
     def test_ages_count_back_from_the_newest_backup_whatever_the_clock_says(self):
         first, last = (datetime.strptime(self.create()[0], "%Y%m%d-%H%M%S-%f").replace(tzinfo=UTC) for _ in range(2))
