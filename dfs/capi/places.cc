@@ -21,8 +21,10 @@ char*** HostsOf(const LocatedFile& file, uint64_t start, uint64_t end) {
   size_t count = 0;
   for (const LocatedBlock& block : file.blocks) {
     if (block.offset >= end || block.offset + block.block.length <= start) continue;
-    char** names = hosts.get()[count++] = capi::NewArray<char*>(block.locations.size() + 1);
-    for (const auto& node : block.locations) *names++ = capi::CopyText(node.host);
+    // A decoder has no locality to offer, but callers take a block without hosts for lost.
+    const auto& nodes = block.locations.empty() ? block.decoders : block.locations;
+    char** names = hosts.get()[count++] = capi::NewArray<char*>(nodes.size() + 1);
+    for (const auto& node : nodes) *names++ = capi::CopyText(node.host);
   }
   return hosts.release();
 }

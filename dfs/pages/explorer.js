@@ -7,7 +7,7 @@ import { chosen, dropped } from './dropped.js';
 import { blocks, preview, properties } from './file_view.js';
 import { Listing } from './listing.js';
 import { follow, inSnapshot, kBase, nameOf, pageOf, parent } from './paths.js';
-import { changePolicy } from './policy.js';
+import { changeErasurePolicy, changePolicy } from './policy.js';
 import { allowSnapshots, pastNote, snapshots } from './snapshots.js';
 import { upload } from './uploads.js';
 import { contentAddress, get, stat, statLink, user } from './webhdfs.js';
@@ -49,6 +49,7 @@ function pathButtons(path, link, status) {
       button('Owner', () => actions.changeOwner(path, status, go)),
       status.type === 'FILE' && button('Replicas', () => actions.changeReplication(path, status, go)),
       button('Storage policy', () => changePolicy(path, status, go)),
+      link.type === 'DIRECTORY' && button('Erasure coding', () => changeErasurePolicy(path, go)),
       link.type === 'DIRECTORY' && button(link.snapshotEnabled ? 'No more snapshots' : 'Allow snapshots', () => allowSnapshots(path, link.snapshotEnabled, go)),
     ],
     path !== '/' && button('Delete', () => actions.erase([{ path, status: link }], go), 'away'),

@@ -2,7 +2,7 @@
 import { bytes, count, h, many, time } from './page.js';
 import { consoleUser } from './console_link.js';
 import { sentence } from './dialog.js';
-import { policyText } from './policy.js';
+import { erasureText, policyText } from './policy.js';
 import { bytesOf, get, modeText } from './webhdfs.js';
 
 const kPreviewBytes = 32 << 10;
@@ -26,11 +26,12 @@ async function orReason(promise, show) {
 export async function properties(path, status) {
   const isFile = status.type === 'FILE';
   const lines = (texts) => (texts.length > 0 ? texts.map((text) => h('div', null, h('code', null, text))) : null);
-  const [acl, xattrs, summary, policy] = await Promise.all([
+  const [acl, xattrs, summary, policy, erasure] = await Promise.all([
     status.aclBit ? orReason(get(path, 'GETACLSTATUS'), ({ AclStatus }) => lines(AclStatus.entries)) : null,
     orReason(get(path, 'GETXATTRS', { encoding: 'text' }), ({ XAttrs }) => lines(XAttrs.map(({ name, value }) => (value === '' ? name : `${name} = ${value}`)))),
     isFile ? null : orReason(get(path, 'GETCONTENTSUMMARY'), ({ ContentSummary }) => ContentSummary),
     orReason(get(path, 'GETSTORAGEPOLICY'), ({ BlockStoragePolicy }) => policyText(BlockStoragePolicy)),
+    orReason(get(path, 'GETERASUREPOLICY'), ({ ErasurePolicy }) => erasureText(ErasurePolicy, path)),
   ]);
   return pairs([
     ['Size', isFile ? `${bytes(status.length)} (${many(status.length, 'byte')})` : null],
@@ -45,6 +46,7 @@ export async function properties(path, status) {
     ['Attributes', xattrs],
     ['Replicas', isFile ? `${status.replication} of each block of up to ${bytes(status.blockSize)}` : null],
     ['Storage policy', policy],
+    ['Erasure coding', erasure],
   ]);
 }
 
@@ -61,9 +63,12 @@ export async function blocks(path) {
   const list = BlockLocations.BlockLocation;
   if (list.length === 0) return h('p', { class: 'muted' }, 'An empty file has no blocks.');
   const head = (text, kind) => h('th', { scope: 'col', class: kind }, text);
-  const where = ({ topologyPaths, corrupt }) => {
+  const where = ({ topologyPaths, corrupt, stripe }) => {
+    const left = stripe && (stripe.margin < 0 ? 'cannot be decoded' : `survives ${many(stripe.margin, 'more failure')}`);
+    const coding = stripe && h('span', { class: 'muted' }, ` in a stripe of ${stripe.policy} that ${left}`);
+    if (stripe?.decoded) return [h('strong', { class: 'warn' }, 'Read by decoding'), coding];
     if (topologyPaths.length === 0) return h('strong', { class: 'bad' }, 'No live node has it');
-    return [topologyPaths.join(', '), corrupt && h('strong', { class: 'bad' }, ' corrupt')];
+    return [topologyPaths.join(', '), corrupt && h('strong', { class: 'bad' }, ' corrupt'), coding];
   };
   return h('div', { class: 'wide', role: 'region', 'aria-label': 'Blocks', tabindex: '0' }, h('table', null,
     h('thead', null, h('tr', null, head('Block', 'n'), head('From byte', 'n'), head('Size', 'n'), head('Nodes'))),

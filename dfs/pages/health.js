@@ -31,6 +31,17 @@ export function findings(status) {
     else if (dead.length > 0) todo = `Copies go to other nodes as far as there are any; if this stays, start ${names(dead)} again or add nodes.`;
     say('warn', `${many(under, 'block')} ${under === 1 ? 'has' : 'have'} fewer replicas than wanted.`, todo);
   }
+  const { lost = 0, degraded = 0, margin, obstacle } = status.erasure_coding ?? {};
+  if (lost > 0 && !status.safeMode) {
+    say('bad', `${many(lost, 'stripe')} cannot be decoded: more blocks are missing than the parity replaces.`,
+      'Start the dead nodes again. `tusk fsck /` names the files.');
+  }
+  if (degraded > 0 && !status.safeMode) {
+    const left = margin === 0 ? ' One more failure can lose data.' : margin > 0 ? ` The weakest survives ${many(margin, 'more failure')}.` : '';
+    say(margin === 0 ? 'bad' : 'warn', `${many(degraded, 'stripe')} ${degraded === 1 ? 'is' : 'are'} degraded.${left}`,
+      'Their files can be read. Missing blocks are rebuilt by themselves, a single one only after `ec.repair_delay`.');
+  }
+  if (obstacle) say('warn', 'Files with an erasure coding policy stay replicated.', sentence(obstacle));
   if (dead.length > 0) {
     say('warn', `${many(dead.length, 'node')} ${dead.length === 1 ? 'is' : 'are'} dead: ${names(dead)}.`,
       `Look at the log of its DataNode, and start it again. The last was heard ${duration(Math.min(...dead.map((node) => node.lastContactMs)))} ago.`);

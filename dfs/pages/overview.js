@@ -39,6 +39,18 @@ function figures(status) {
     figure('files being written', status.filesBeingWritten), figure('live nodes', status.liveNodes), figure('dead nodes', status.deadNodes));
 }
 
+function erasureCoding(coding) {
+  if (!coding || (coding.policies === 0 && coding.stripes === 0)) return null;
+  const figure = (name, text) => h('div', null, h('dt', null, name), h('dd', null, text));
+  return [
+    h('h2', null, 'Erasure coding'),
+    h('dl', { class: 'figures' },
+      figure('encoded', bytes(coding.data_bytes)), figure(coding.saved_bytes < 0 ? 'more than replicated' : 'saved', bytes(Math.abs(coding.saved_bytes))),
+      figure('waiting', bytes(coding.waiting_bytes)), figure('stripes', count(coding.stripes)),
+      coding.stripes > 0 && figure('more failures survived', coding.margin < 0 ? 'none' : count(coding.margin))),
+  ];
+}
+
 function stateOf(node) {
   if (!node.live) return ['bad', 'dead'];
   if (node.silent) return ['warn', 'silent'];
@@ -111,7 +123,7 @@ function draw(status, silentSince) {
   if (silentSince) {
     found.unshift({ level: 'bad', what: `The NameNode has not answered since ${time(silentSince)}.`, todo: 'The figures below are from then. Look at its log, and start it again if it has ended.' });
   }
-  morph(view, h('div', null, notes(found), space(status), figures(status), masters(status.group), nodes(status.nodes), events(status.events),
+  morph(view, h('div', null, notes(found), space(status), figures(status), erasureCoding(status.erasure_coding), masters(status.group), nodes(status.nodes), events(status.events),
     h('p', null, h('small', null, `Cluster ${status.cluster}, version ${status.version}, started ${time(status.startedMs)}.`))));
   const worst = found[0].level === 'good' ? '' : '! ';
   document.title = `${worst}Tusk NameNode`;

@@ -1,4 +1,4 @@
-// Storage policies: on which kinds of disks replicas lie.
+// Storage policies say on which kinds of disks replicas lie, and erasure coding policies whether cold files keep them.
 import { ask } from './dialog.js';
 import { nameOf } from './paths.js';
 import { get, post, put } from './webhdfs.js';
@@ -21,6 +21,33 @@ export async function changePolicy(path, status, after) {
       if (storagepolicy) await put(path, 'SETSTORAGEPOLICY', { storagepolicy });
       else await post(path, 'UNSETSTORAGEPOLICY');
       if (move) await put(path, 'SATISFYSTORAGEPOLICY');
+      after(path);
+    },
+  });
+}
+
+const kErasurePolicies = {
+  'RS-3-2': 'cold files take 1.67 times their size and survive 2 failures',
+  'RS-6-3': 'cold files take 1.5 times their size and survive 3 failures',
+  REPLICATION: 'files keep their replicas',
+};
+const erasureChoice = (name) => (name in kErasurePolicies ? `${name}: ${kErasurePolicies[name]}` : name);
+
+// Returns null if no policy is set at or above the path.
+export const erasureText = ({ name, directory }, path) =>
+  (directory ? `${erasureChoice(name)}${directory === path ? '' : ` (set on ${directory})`}` : null);
+
+export async function changeErasurePolicy(path, after) {
+  const { ErasurePolicy: { name, directory } } = await get(path, 'GETERASUREPOLICY');
+  const own = directory === path ? name : '';
+  return ask({
+    title: `Erasure coding of ${nameOf(path) || '/'}`, button: 'Change',
+    text: 'Files are encoded in the background once they are older than ec.min_age. RS-3-2 needs 6 nodes, and RS-6-3 needs 10.',
+    fields: [{ name: 'policy', label: 'How cold files are stored', value: own,
+      options: [['', 'As the folder above has it'], ...Object.keys(kErasurePolicies).map((key) => [key, erasureChoice(key)])] }],
+    act: async ({ policy }) => {
+      if (policy) await put(path, 'SETERASUREPOLICY', { policy });
+      else if (own) await post(path, 'UNSETERASUREPOLICY');
       after(path);
     },
   });

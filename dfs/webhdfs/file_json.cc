@@ -13,8 +13,13 @@ constexpr size_t kChecksumBytes = 28;  // of HDFS's MD5-of-MD5-of-CRC
 std::string DataAddress(const DataNodeInfo& node) { return node.host + ":" + std::to_string(node.data_port); }
 std::string_view StorageName(const DataNodeInfo& node) { return Name(node.storage); }
 
+// A decoder has no locality to offer, but clients take a block without nodes for lost.
+const std::vector<DataNodeInfo>& ServingNodes(const LocatedBlock& block) {
+  return block.locations.empty() ? block.decoders : block.locations;
+}
+
 void BlockToJson(const LocatedBlock& block, JsonWriter& json) {
-  const auto& nodes = block.locations;
+  const auto& nodes = ServingNodes(block);
   json.Object([&] {
     json.Array("hosts", nodes, &DataNodeInfo::host);
     json.Array("names", nodes, DataAddress);
@@ -22,6 +27,11 @@ void BlockToJson(const LocatedBlock& block, JsonWriter& json) {
     json.Add("cachedHosts", RawJson{"[]"});
     json.Array("storageTypes", nodes, StorageName);
     json.Add("offset", block.offset, "length", block.block.length, "corrupt", block.corrupt);
+    if (block.stripe.id == 0) return;
+    json.Object("stripe", [&] {
+      json.Add("policy", Name(block.stripe.code), "margin", int{block.stripe.margin});
+      json.Add("decoded", block.locations.empty() && !block.decoders.empty());
+    });
   });
 }
 
@@ -35,13 +45,13 @@ void LocatedBlockToJson(const LocatedBlock& block, JsonWriter& json) {
     });
     json.Object("blockToken", [&] { json.Add("urlString", "AAAAAA"); });
     json.Add("cachedLocations", RawJson{"[]"}, "isCorrupt", block.corrupt);
-    json.Array("locations", block.locations, [&](const DataNodeInfo& node) {
+    json.Array("locations", ServingNodes(block), [&](const DataNodeInfo& node) {
       json.Object("adminState", "NORMAL", "hostName", node.name, "infoPort", node.http_port, "ipAddr", node.host, "ipcPort", 0,
                   "name", DataAddress(node), "networkLocation", node.rack, "storageID", std::to_string(node.id.value()),
                   "xferPort", node.data_port);
     });
     json.Add("startOffset", block.offset);
-    json.Array("storageTypes", block.locations, StorageName);
+    json.Array("storageTypes", ServingNodes(block), StorageName);
   });
 }
 

@@ -1,4 +1,4 @@
-// The operations of WebHDFS on storage policies.
+// The operations of WebHDFS on storage policies, and Tusk's own on erasure coding policies.
 #include "common/base/try.h"
 #include "dfs/webhdfs/file_json.h"
 #include "dfs/webhdfs/operation.h"
@@ -48,13 +48,34 @@ Status SatisfyStoragePolicy(Call& call) {
   return AnswerNothing(call);
 }
 
+// These have other names than HDFS's, whose answers would tell a client that the files are striped.
+Status GetErasurePolicy(Call& call) {
+  TUSK_ASSIGN(const ErasurePolicy policy, call.fs.GetErasurePolicy(call.path));
+  return AnswerJson(call, "ErasurePolicy",
+                    [&](JsonWriter& json) { json.Add("name", Name(policy.code), "directory", policy.directory); });
+}
+
+Status SetErasurePolicy(Call& call) {
+  const std::string name = call.parameters.Text("policy");
+  const Result<ErasureCode> code = ParseErasurePolicy(name);
+  if (!code.ok()) return InvalidParameter("policy", name, "is no erasure coding policy; `tusk ec list` shows them");
+  TUSK_TRY(call.fs.SetErasurePolicy(call.path, *code));
+  return AnswerNothing(call);
+}
+
+Status UnsetErasurePolicy(Call& call) {
+  TUSK_TRY(call.fs.SetErasurePolicy(call.path, std::nullopt));
+  return AnswerNothing(call);
+}
+
 }  // namespace
 
 std::span<const NamedOperation> PolicyOperations() {
   static constexpr NamedOperation kOperations[] = {
       {"GET", "GETALLSTORAGEPOLICY", GetAllStoragePolicy},   {"GET", "GETSTORAGEPOLICY", GetStoragePolicy},
       {"PUT", "SETSTORAGEPOLICY", SetStoragePolicy},         {"POST", "UNSETSTORAGEPOLICY", UnsetStoragePolicy},
-      {"PUT", "SATISFYSTORAGEPOLICY", SatisfyStoragePolicy},
+      {"PUT", "SATISFYSTORAGEPOLICY", SatisfyStoragePolicy}, {"GET", "GETERASUREPOLICY", GetErasurePolicy},
+      {"PUT", "SETERASUREPOLICY", SetErasurePolicy},         {"POST", "UNSETERASUREPOLICY", UnsetErasurePolicy},
   };
   return kOperations;
 }

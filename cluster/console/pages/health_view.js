@@ -22,8 +22,10 @@ async function findings() {
 // If the NameNode does not answer, the findings say so.
 async function size() {
   const status = await statusOf('namenode').catch(() => null);
+  const coding = status?.erasure_coding;
+  const encoded = coding?.stripes > 0 ? [['erasure coded', bytes(coding.data_bytes)], ['saved by that', bytes(Math.max(0, coding.saved_bytes))]] : [];
   return status && figures(['live nodes', status.live_nodes], ['files', status.files], ['stored, with replicas', bytes(status.used_bytes)],
-    ['free', bytes(status.remaining_bytes)]);
+    ['free', bytes(status.remaining_bytes)], ...encoded);
 }
 
 show('Health', tabs(['/', 'Health'], ['/backups', 'Backups']), live(findings), live(size), rateCharts(

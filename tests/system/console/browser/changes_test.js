@@ -150,6 +150,42 @@ test('the storage policy is shown, and changed for what comes later or for all',
   assert.match(tusk('storagepolicies', '-getStoragePolicy', '-path', '/new'), /unspecified/);
 });
 
+test("a folder's erasure coding policy is set, inherited and removed", async (session) => {
+  ownFolder(session, '/new', { three: 'three' });
+  const page = await session.open('/explorer/new');
+  const choose = async (option) => {
+    await page.goto(`${base}/explorer/new`);
+    await page.getByText('About this folder').click();
+    await button(page, 'Erasure coding').click();
+    await page.getByLabel('How cold files').selectOption(option);
+    await button(page, 'Change').click();
+    await answered(page);
+    await page.goto(`${base}/explorer/new/three`);
+    await page.getByRole('row', { name: /^Storage policy/ }).waitFor();
+  };
+  await choose('RS-3-2');
+  assert.equal(tusk('ec', 'get', '/new/three'), 'RS-3-2 (set on /new)\n');
+  await page.getByRole('row', { name: /^Erasure coding RS-3-2: .* survive 2 failures \(set on \/new\)/ }).waitFor();
+  await choose('As the folder above has it');
+  assert.match(tusk('ec', 'get', '/new'), /no policy is set/);
+  assert.equal(await page.getByRole('row', { name: /^Erasure coding/ }).count(), 0);
+});
+
+test("a file's blocks show their stripes, and which are read by decoding", async (session) => {
+  ownFolder(session, '/new', { three: 'three' });
+  const page = await session.open('/explorer/new');
+  // Three nodes are too few for a stripe.
+  await page.route(/op=GETFILEBLOCKLOCATIONS/, async (route) => {
+    const json = await (await route.fetch()).json();
+    const [block] = json.BlockLocations.BlockLocation;
+    json.BlockLocations.BlockLocation = [false, true].map((decoded) => ({ ...block, stripe: { policy: 'RS-6-3', margin: 2, decoded } }));
+    await route.fulfill({ json });
+  });
+  await page.goto(`${base}/explorer/new/three`);
+  await page.getByRole('cell', { name: /:9866 in a stripe of RS-6-3 that survives 2 more failures$/ }).waitFor();
+  await page.getByRole('cell', { name: /^Read by decoding in a stripe of RS-6-3/ }).waitFor();
+});
+
 test('a file is deleted after a question only', async (session) => {
   ownFolder(session, '/new', { three: 'three' });
   const page = await session.open('/explorer/new/three');

@@ -25,6 +25,20 @@ async function withOtherSite(use) {
   }
 }
 
+test('the health view shows what erasure coding saves once there are stripes', async (session) => {
+  const page = await session.open(`${consoleUrl}/`, { allowed: /status of 404/ });
+  await page.getByText('stored, with replicas').waitFor();
+  assert.equal(await page.getByText('erasure coded').count(), 0);
+  // Three nodes are too few for a stripe, so the figures are added to the NameNode's answer.
+  await page.route(/namenode.*status\.json/, async (route) => {
+    const json = await (await route.fetch()).json();
+    Object.assign(json.erasure_coding, { stripes: 7, data_bytes: 2 ** 31, saved_bytes: 3 * 2 ** 30 });
+    await route.fulfill({ json });
+  });
+  assert.match(await page.locator('.figures div', { hasText: 'saved by that' }).locator('dd').textContent(), /^3(\.0+)?\sG/);
+  await page.unrouteAll({ behavior: 'wait' });
+});
+
 test("the console is reached from a daemon's page, and each of its views by the keyboard", async (session) => {
   // A build may lack some services.
   const page = await session.open(`${base}/`, { allowed: /status of 404/ });

@@ -63,6 +63,26 @@ test('after the death of a DataNode the overview says what is wrong and what to 
   await page.getByText('node3 is back.').waitFor();
 });
 
+test('the overview shows what erasure coding saves, and stripes that are in danger', async (session) => {
+  const page = await session.open('/');
+  await page.getByText('All well').waitFor();
+  assert.equal(await page.getByRole('heading', { name: 'Erasure coding' }).count(), 0);
+  // Three nodes are too few for a stripe, so the figures are added to the NameNode's answer.
+  const coding = { policies: 1, stripes: 7, data_bytes: 2 ** 31, saved_bytes: 3 * 2 ** 30, degraded: 2, margin: 1, obstacle: 'add a third rack' };
+  await page.route('**/status.json', async (route) => {
+    const json = await (await route.fetch()).json();
+    Object.assign(json.erasure_coding, coding);
+    await route.fulfill({ json });
+  });
+  await page.getByText('2 stripes are degraded. The weakest survives 1 more failure.').waitFor();
+  await page.getByText('Add a third rack.').waitFor();
+  assert.match(await page.locator('.figures div', { hasText: 'saved' }).locator('dd').textContent(), /^3(\.0+)?\sG/);
+  await assertAccessible(page, 'with stripes');
+  Object.assign(coding, { lost: 1, margin: -1 });
+  await page.getByText('1 stripe cannot be decoded').waitFor();
+  await page.unrouteAll({ behavior: 'wait' });
+});
+
 test('safe mode stands above all, with the way out of it', async (session) => {
   const page = await session.open('/');
   tusk('dfsadmin', '-safemode', 'enter');
