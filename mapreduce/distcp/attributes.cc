@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/base/try.h"
+#include "dfs/protocol/erasure_code.h"
 
 namespace tusk::mr::distcp {
 namespace {
@@ -18,6 +19,8 @@ Result<std::vector<dfs::Xattr>> MissingXattrs(Store& from, const FileStatus& sou
   TUSK_ASSIGN(std::vector<dfs::Xattr> wanted, from.GetXattrs(source.path));
   // These describe how HDFS stores a file, such as its encryption.
   std::erase_if(wanted, [](const dfs::Xattr& xattr) { return xattr.name.starts_with("raw."); });
+  // Like a storage policy, this one depends on the cluster, and HDFS refuses the attribute.
+  std::erase_if(wanted, [](const dfs::Xattr& xattr) { return xattr.name == dfs::kErasurePolicyAttribute; });
   if (wanted.empty()) return wanted;
   TUSK_ASSIGN(const std::vector<dfs::Xattr> present, to.GetXattrs(target.path));
   std::erase_if(wanted, [&](const dfs::Xattr& xattr) { return std::ranges::find(present, xattr) != present.end(); });

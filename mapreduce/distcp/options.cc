@@ -77,7 +77,9 @@ Status ParseProperty(FlagValues values, Options& options) {
 
 Status ParseAttributes(std::string_view letters, Options& options) {
   for (const char letter : letters) {
-    if (letter == 'e') return InvalidArgument("-pe is not supported: Tusk has no erasure coding; leave out the e");
+    if (letter == 'e')
+      return InvalidArgument(
+          "-pe is not supported: erasure coding policies are not copied; leave out the e, and use `tusk ec set` on the target");
     if (kAttributeLetters.find(letter) == std::string_view::npos) {
       return InvalidArgument("-p" + std::string(letters) + " has an unknown letter; the letters are rbugpcaxt");
     }
