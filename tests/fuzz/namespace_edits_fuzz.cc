@@ -93,6 +93,11 @@ bool CouldBeWritten(edit::Edit::Reader edit) {
       }
       return true;
     case edit::Edit::SET_USER_QUOTA: return IsName(edit.getSetUserQuota().getUser());
+    case edit::Edit::SET_ERASURE_POLICY: return IsNormal(edit.getSetErasurePolicy().getPath());
+    case edit::Edit::BEGIN_STRIPE:
+    case edit::Edit::COMMIT_STRIPE:
+    case edit::Edit::DISSOLVE_STRIPES:
+    case edit::Edit::DROP_STRIPES:
     case edit::Edit::SET_OPERATOR_STATE:
     case edit::Edit::RAISE_FENCE:
     case edit::Edit::NOTE_SYNCED:
@@ -168,6 +173,59 @@ void Add(std::string* row, Fill fill) {
 }
 
 capnp::Data::Reader Data(std::string_view bytes) { return {reinterpret_cast<const kj::byte*>(bytes.data()), bytes.size()}; }
+
+// Three files of one block each, with the inodes 3 to 5, become a stripe. One is truncated and one is deleted before it ends.
+std::string StripeRow() {
+  constexpr uint64_t kFirstBlock = 1 << 30;
+  constexpr uint64_t kStripe = kFirstBlock + 3;
+  std::string row;
+  for (uint64_t i = 0; i < 3; ++i) {
+    Add(&row, [i](edit::Edit::Builder edit) {
+      auto file = edit.initCreate();
+      file.setPath(Data("/cold/" + std::to_string(i)));
+      file.setCreateParents(true);
+      file.setReplication(3);
+      file.setBlockSize(1 << 20);
+      file.setTargets({11});
+    });
+    Add(&row, [i](edit::Edit::Builder edit) {
+      edit.initComplete().setInode(3 + i);
+      auto block = edit.getComplete().initBlock();
+      block.setId(kFirstBlock + i);
+      block.setGeneration(1001 + i);
+      block.setLength(500 + i);
+    });
+  }
+  Add(&row, [](edit::Edit::Builder edit) {
+    edit.initSetErasurePolicy().setPath(Data("/cold"));
+    edit.getSetErasurePolicy().setPolicy(Data("RS-3-2"));
+  });
+  const auto name_blocks = [](auto places) {
+    for (unsigned i = 0; i < places.size(); ++i) places[i].setInode(3 + i);
+  };
+  Add(&row, [&](edit::Edit::Builder edit) {
+    edit.initBeginStripe().setParity(2);
+    name_blocks(edit.getBeginStripe().initBlocks(3));
+  });
+  Add(&row, [&](edit::Edit::Builder edit) {
+    auto commit = edit.initCommitStripe();
+    commit.setStripe(kStripe);
+    name_blocks(commit.initBlocks(3));
+    commit.setCrc32c({1, 2, 3, 4, 5});
+    commit.setChunkBytes({512, 512, 512, 1024, 1024});
+  });
+  Add(&row, [](edit::Edit::Builder edit) {
+    edit.initTruncate().setPath(Data("/cold/0"));
+    edit.getTruncate().setLength(7);
+  });
+  Add(&row, [](edit::Edit::Builder edit) { edit.initDelete().setPath(Data("/cold/1")); });
+  Add(&row, [](edit::Edit::Builder edit) { edit.initDissolveStripes(1).set(0, kStripe); });
+  Add(&row, [](edit::Edit::Builder edit) {
+    edit.initDropStripes().initStripes(1).set(0, kStripe);
+    edit.getDropStripes().setDissolved(true);
+  });
+  return row;
+}
 
 }  // namespace
 
@@ -345,10 +403,10 @@ std::vector<std::string> Seeds() {
     append.initNodes(1).set(0, 11);
   });
   Add(&recovery, [](edit::Edit::Builder edit) { edit.initReclaim().initInodes(1).set(0, 2); });
-  for (const std::string& row : {tree, files, job, recovery}) {
+  for (const std::string& row : {tree, files, job, recovery, StripeRow()}) {
     for (const std::string_view message : Messages(row)) CHECK(Readable(message)) << "a seed is refused";
   }
-  for (const std::string& row : {tree, files, job, recovery}) {
+  for (const std::string& row : {tree, files, job, recovery, StripeRow()}) {
     auto log = coordination::OpenMemoryLog();
     for (const std::string_view message : Messages(row)) {
       CHECK(log->Append(1, EntryType::kData, Bytes(message), [](Status) {}).ok());
@@ -361,7 +419,7 @@ std::vector<std::string> Seeds() {
     });
     CHECK(replayed.ok()) << replayed;
   }
-  return {tree, files, job, recovery, tree + files + job};
+  return {tree, files, job, recovery, StripeRow(), tree + files + job};
 }
 
 }  // namespace tusk::fuzz

@@ -53,7 +53,13 @@ std::vector<std::string> Seeds() {
   meta.owners_counted = 77;
   directory.acl = "rights";
   directory.has_xattrs = directory.has_quota = true;
+  Stripe stripe{{3, 2}, StripeState::kActive, 1'764'000'000'000};
+  for (const uint64_t id : {7, 5, 9, 20, 21})
+    stripe.members.push_back({{BlockId(id), Generation(1001), 70'000}, 0xC0FFEE, 512, 3});
   return {Encode(Dirent{InodeId(5), true}),
+          Encode(stripe),
+          Encode(StripeTotals{1, 2, 1, 1 << 30, 1 << 29, 5, 3'000'000'000, {1, 2}}),
+          Encode(BlockRecord{BlockId(7), Generation(1001), Generation(0), 70'000, 3, false, {}, 0, BlockId(20)}),
           Encode(directory),
           Encode(file),
           Encode(link),
@@ -91,6 +97,8 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   Check<KeptBlock>(bytes, DecodeKeptBlock);
   Check<StampSkip>(bytes, DecodeStampSkip);
   Check<LeaderRecord>(bytes, DecodeLeader);
+  Check<Stripe>(bytes, [](std::string_view record) { return DecodeStripe(tusk::dfs::BlockId(20), record); });
+  Check<StripeTotals>(bytes, DecodeStripeTotals);
   Check<Meta>(bytes, DecodeMeta);
   return 0;
 }

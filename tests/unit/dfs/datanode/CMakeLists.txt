@@ -33,4 +33,5 @@ tusk_test(dfs_packed_test
 tusk_test(dfs_copies_test
   SOURCES
     copy_pacer_test.cc
+    reed_solomon_test.cc
   DEPS tusk::dfs_datanode)

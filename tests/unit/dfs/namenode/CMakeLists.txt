@@ -65,5 +65,8 @@ tusk_test(dfs_healing_test
     slow_nodes_test.cc
     status_report_test.cc
     storage_policies_test.cc
+    stripe_decisions_test.cc
+    stripe_planner_test.cc
+    stripes_test.cc
     typed_placement_test.cc
   DEPS tusk::dfs_namenode tusk::coordination_log)

@@ -279,6 +279,7 @@ void CoreFixture::JoinNode(const DataNodeInfo& info, uint64_t instance) {
   const Status status = Call<kRegister>([&](auto request) {
     ToWire(info, request.initNode());
     request.setInstance(instance);
+    request.setDecodes(true);
   });
   EXPECT_TRUE(status.ok()) << status;
   core->blocks.Heartbeat(info.id, {100 << 20, 0, 100 << 20, 0, 0});
@@ -359,6 +360,12 @@ void CoreFixture::Take(uint64_t node, capnp::List<wire::Command>::Reader command
         decoded.kind = NodeCommand::Kind::kRepair;
         decoded.block = FromWire(command.getRepair().getBlock());
         for (const auto peer : command.getRepair().getPeers()) decoded.targets.push_back(FromWire(peer));
+        break;
+      case wire::Command::CODING:
+        decoded.kind = NodeCommand::Kind::kCoding;
+        decoded.task = command.getCoding().getTask();
+        decoded.stripe = FromWire(command.getCoding().getStripe()).value();
+        decoded.member = command.getCoding().getMember();
         break;
       case wire::Command::RELOCATE:
         decoded.kind = NodeCommand::Kind::kRelocate;

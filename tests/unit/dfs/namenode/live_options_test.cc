@@ -184,20 +184,47 @@ TEST_F(LiveOptions, HowLongBlocksOfANewerDirectoryAreKept) {
   EXPECT_EQ(Beat(1).size(), 1u);
 }
 
+// stripes_test.cc shows what these options do.
+TEST_F(LiveOptions, OfErasureCodingReachTheCore) {
+  for (const char* name : {"ec.min_age", "ec.repair_delay", "ec.reclaim_after", "ec.scan_interval"}) Set(name, "7s");
+  Set("ec.bandwidth", "7m");
+  const ErasureOptions& erasure = core->options.erasure;
+  for (const auto time : {erasure.min_age, core->blocks.options().repair_delay, erasure.reclaim_after, erasure.scan_interval}) {
+    EXPECT_EQ(time, std::chrono::seconds(7));
+  }
+  EXPECT_EQ(erasure.bandwidth, 7U << 20);
+}
+
 // The others are seen by tests/integration/dfs/live_settings_test.cc, those of DataNodes too.
 TEST_F(LiveOptions, AreThoseThatThisFileKnows) {
-  std::set<std::string_view> known = {"dfs.datanode_dead_after",  "dfs.pending_replication_timeout",
-                                      "dfs.repair_bandwidth",     "dfs.balance",
-                                      "dfs.balance_bandwidth",    "dfs.balance_threshold",
-                                      "dfs.safemode_threshold",   "dfs.lease_hard_limit",
-                                      "dfs.max_component_length", "dfs.max_path_length",
-                                      "dfs.max_blocks_per_file",  "dfs.list_limit",
-                                      "dfs.permissions",          "dfs.superuser_group",
-                                      "dfs.snapshot_interval",    "dfs.snapshot_interval_entries",
-                                      "dfs.trash_interval",       "dfs.trash_checkpoint_interval",
-                                      "dfs.scrub_rate",           "dfs.scrub_period",
-                                      "dfs.folder_balance_rate",  "dfs.folder_balance_threshold",
-                                      "dfs.unknown_block_grace"};
+  std::set<std::string_view> known = {"dfs.datanode_dead_after",
+                                      "dfs.pending_replication_timeout",
+                                      "dfs.repair_bandwidth",
+                                      "dfs.balance",
+                                      "dfs.balance_bandwidth",
+                                      "dfs.balance_threshold",
+                                      "dfs.safemode_threshold",
+                                      "dfs.lease_hard_limit",
+                                      "dfs.max_component_length",
+                                      "dfs.max_path_length",
+                                      "dfs.max_blocks_per_file",
+                                      "dfs.list_limit",
+                                      "dfs.permissions",
+                                      "dfs.superuser_group",
+                                      "dfs.snapshot_interval",
+                                      "dfs.snapshot_interval_entries",
+                                      "dfs.trash_interval",
+                                      "dfs.trash_checkpoint_interval",
+                                      "dfs.scrub_rate",
+                                      "dfs.scrub_period",
+                                      "dfs.folder_balance_rate",
+                                      "dfs.folder_balance_threshold",
+                                      "dfs.unknown_block_grace",
+                                      "ec.min_age",
+                                      "ec.bandwidth",
+                                      "ec.repair_delay",
+                                      "ec.reclaim_after",
+                                      "ec.scan_interval"};
   for (const config::SettingInfo* setting : kDfsSettings) {
     if (setting->live) {
       EXPECT_EQ(known.erase(setting->name), 1u) << "write a test that the NameNode obeys " << setting->name;
