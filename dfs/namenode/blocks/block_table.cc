@@ -9,6 +9,9 @@
 namespace tusk::dfs::namenode {
 namespace {
 
+// A refill recounts each stripe that it meets, which takes about so many times as long.
+constexpr size_t kCostOfStripes = 4;
+
 // Takes up to `limit` ids from `queue`, from `*next` on and round.
 void TakeRound(const std::set<BlockId>& queue, BlockId* next, size_t limit, std::vector<BlockId>* out) {
   const size_t count = std::min(limit, queue.size());
@@ -264,6 +267,10 @@ void BlockTable::StartQueues() {
 
 bool BlockTable::Refill(size_t limit) {
   if (!refilling_) {
+    // Stripes may stay in a full queue for minutes, while they wait for a node.
+    for (size_t i = 0; i < stripes_.size(); ++i) {
+      if (stripes_[i].size() < options_.queued_blocks / 2 && std::exchange(stripes_left_out_[i], false)) left_out_ = true;
+    }
     const bool drained =
         std::any_of(copies_.begin(), copies_.end(), [&](const auto& ids) { return ids.size() < options_.queued_blocks / 2; }) ||
         deletions_.size() < options_.queued_blocks / 2;
@@ -273,6 +280,7 @@ bool BlockTable::Refill(size_t limit) {
     refill_after_ = BlockId();
   }
   std::vector<std::pair<BlockId, std::string>> found;
+  if (counts_.stripes() > 0) limit = (limit + kCostOfStripes - 1) / kCostOfStripes;
   size_t seen = 0;
   bool stopped = false;
   const auto scan = [&](std::string_view prefix) {

@@ -168,6 +168,7 @@ class BlockTable {
   // Stripes that lack several members; that lack one; that only have surplus, corrupt or misplaced replicas.
   std::array<std::set<BlockId>, 3> stripes_;
   std::array<BlockId, 3> stripes_next_;
+  std::array<bool, 3> stripes_left_out_{};
   bool left_out_ = false;  // a queue was full
   bool refilling_ = false;
   BlockId refill_after_;

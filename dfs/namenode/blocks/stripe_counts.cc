@@ -152,7 +152,7 @@ void BlockTable::SetStripeQueue(BlockId id, std::optional<size_t> queue) {
   if (!queue) return;
   std::set<BlockId>& ids = stripes_[*queue];
   if (ids.size() < options_.queued_blocks) ids.insert(id);
-  left_out_ = left_out_ || !ids.contains(id);
+  if (!ids.contains(id)) stripes_left_out_[*queue] = true;
 }
 
 bool BlockTable::HoldsBack(const BlockEntry& member, NodeOrder order) const {

@@ -94,13 +94,14 @@ std::optional<Stripe> DecodeStripe(BlockId id, std::string_view bytes) {
     stripe.members.push_back({.block = {BlockId(id.value() + i), parity.generation, parity.length}});
   }
   if (stripe.state == StripeState::kEncoding) return IfWhole(in, std::move(stripe));
-  uint32_t chunk_bytes = 0;
+  uint64_t chunk_bytes = 0;
   for (StripeMember& member : stripe.members) {
     const std::string_view crc = in.Rest();
     if (!in.Skip(sizeof member.crc32c)) return std::nullopt;
     member.crc32c = BigEndian32(crc);
-    chunk_bytes = static_cast<uint32_t>(ReadDifference(chunk_bytes, &in));
-    member.chunk_bytes = chunk_bytes;
+    chunk_bytes = ReadDifference(chunk_bytes, &in);
+    if (chunk_bytes > UINT32_MAX) return std::nullopt;
+    member.chunk_bytes = static_cast<uint32_t>(chunk_bytes);
   }
   return IfWhole(in, std::move(stripe));
 }

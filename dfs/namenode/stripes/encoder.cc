@@ -14,6 +14,8 @@ namespace {
 constexpr uint64_t kSecondsInHand = 4;
 constexpr uint64_t kMaxBytesInHand = 1 << 30;
 constexpr size_t kMaxStripesInHand = 8;
+// Each step looks at all of them.
+constexpr size_t kMaxStripesAtOnce = 1'000;
 // Bytes per second that even a busy node encodes, unless ec.bandwidth is lower.
 constexpr uint64_t kSlowEncoding = 16 << 20;
 
@@ -55,6 +57,7 @@ bool StripeEncoder::HasRoom(const Core& core) const {
   for (const auto& [id, job] : jobs_) bytes += job.group.bytes();
   const size_t nodes = core.blocks.nodes().in_service();
   const uint64_t in_hand = std::min(core.options.erasure.bandwidth, kMaxBytesInHand / kSecondsInHand) * kSecondsInHand;
+  if (jobs_.size() >= kMaxStripesAtOnce) return false;
   return jobs_.size() < nodes || (jobs_.size() < nodes * kMaxStripesInHand && bytes < nodes * in_hand);
 }
 

@@ -13,6 +13,7 @@ namespace tusk::dfs::namenode {
 namespace {
 
 constexpr size_t kReviewedPerStep = 100;
+constexpr size_t kPauseForEachStep = 9;
 constexpr size_t kMaxChangedStripes = 100'000;
 // Dissolving takes space before it frees any, so only so many stripes for each node do it at a time, unless they are in danger.
 constexpr size_t kDissolvingPerNode = 16;
@@ -66,7 +67,7 @@ bool MayDrop(const Core& core, const Stripe& stripe) {
 }  // namespace
 
 Duration PauseAfterPass(const Core& core, size_t steps) {
-  return std::max<Duration>(core.options.erasure.scan_interval, steps * kErasureStepInterval);
+  return std::max<Duration>(core.options.erasure.scan_interval, (steps - 1) * kPauseForEachStep * kErasureStepInterval);
 }
 
 void StripeReviewer::Add(BlockId stripe) {

@@ -43,7 +43,7 @@ class StripeReviewer {
   bool is_hurried_ = false;
 };
 
-// A pass of so many steps is followed by a pause of at least as long as they took.
+// Returns the pause after a pass of so many steps, at least 1. Long passes thus run for a tenth of the time.
 Duration PauseAfterPass(const Core& core, size_t steps);
 inline constexpr std::chrono::milliseconds kErasureStepInterval{100};
 

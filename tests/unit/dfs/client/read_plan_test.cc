@@ -42,6 +42,21 @@ TEST(ReadPlan, ANodeToBeAvoidedIsTakenOnlyWhenThereIsNoOther) {
   EXPECT_FALSE(plan.Choose(0, avoid, DataNodeId(3)).has_value());
 }
 
+TEST(ReadPlan, TurnsToADecoderOnlyAfterTheReplicaEvenIfThatIsSlow) {
+  LocatedBlock encoded = BlockOf(1, 0, 100, {1});
+  encoded.decoders = BlockOf(1, 0, 100, {2, 3}).locations;
+  ReadPlan plan;
+  plan.Learn({encoded});
+  const auto choice = plan.Choose(0, [](DataNodeId node) { return node == DataNodeId(1); });
+  EXPECT_EQ(choice->node.id, DataNodeId(1));
+  EXPECT_FALSE(choice->decodes);
+  plan.MarkBad(encoded.block, DataNodeId(1), 0);
+  EXPECT_EQ(Chosen(plan, 0), 2U);
+  EXPECT_TRUE(plan.Choose(0)->decodes);
+  plan.MarkUnreachable(DataNodeId(2));
+  EXPECT_EQ(Chosen(plan, 0), 3U);
+}
+
 TEST(ReadPlan, DoesNotGuessAcrossBlocksItDoesNotKnow) {
   ReadPlan plan;
   EXPECT_EQ(plan.BlockAt(0), nullptr);
