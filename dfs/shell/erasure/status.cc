@@ -42,7 +42,7 @@ std::string SavedText(const ErasureReport& report) {
 }
 
 std::string DamageText(int margin) {
-  return margin < 0 ? "some data cannot be read; `tusk fsck` names the files" : "the data " + MarginText(margin);
+  return margin < 0 ? "some data cannot be read; `tusk fsck` names the files" : "the encoded data " + MarginText(margin);
 }
 
 }  // namespace

@@ -171,7 +171,7 @@ TEST_F(ErasureShell, TheStatusOfATreeSaysWhyBytesAreStillReplicated) {
             "  200 B in files whose replicas survive more failures than a stripe; see `tusk dfs -setrep`\n"
             "  300 B without a policy that encodes\n"
             "Saved:             4 KB (1.67 stored bytes for each byte instead of 3.00)\n"
-            "Safety:            the data survives 1 more failure\n"
+            "Safety:            the encoded data survives 1 more failure\n"
             "Obstacle:          RS-3-2 needs 6 DataNodes in service, and the cluster has 2; add DataNodes\n");
   EXPECT_THAT(EcSays({"status", "/cold/file", "--json"}),
               HasSubstr("\"degraded\":1,\"lost\":0,\"margin\":1,\"unencoded_bytes\":0,"));
