@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/fault/rare_branch.h"
 #include "common/storage/crc32c.h"
 #include "dfs/datanode/pipeline/copy_stream.h"
 #include "dfs/datanode/store/chunk_checksums.h"
@@ -149,6 +150,7 @@ Status RebuildMember(PipelineContext& context, const StripeLayout& layout, size_
     if (ClearIfIntact(context, wanted)) return OkStatus();
     ReplicaReader trial = OpenDecoded(context, layout, member, block.length, rate);
     TUSK_TRY(CheckMember(context, trial, wanted));
+    fault::Reached<"a rebuilt member of a stripe replaces a damaged one on its node">();
     TUSK_TRY(context.store.Invalidate(block));
   }
   ReplicaReader decoded = OpenDecoded(context, layout, member, block.length, rate);

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "common/fault/rare_branch.h"
 #include "dfs/datanode/store/layout.h"
 
 namespace tusk::dfs::datanode {
@@ -47,6 +48,7 @@ Status StripeReader::ReadSlice(uint64_t offset, size_t bytes) {
       return Unavailable("too few blocks of stripe " + std::to_string(layout_.id().value()) + " can be read" + findings);
     }
     if (spare == 0) {
+      fault::Reached<"the sources of a stripe are asked again, with patience">();
       is_patient_ = true;
       spare = sources.size() - needed;
       findings.clear();

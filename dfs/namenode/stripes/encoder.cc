@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "common/fault/rare_branch.h"
 #include "dfs/namenode/namespace/stripes.h"
 #include "dfs/namenode/ops/operation.h"
 
@@ -130,6 +131,7 @@ bool StripeEncoder::Advance(Core& core, const Stripe& stripe, Job& job) {
     if (has_changed) return false;
     trouble_ = "DataNode " + nodes[job.worker].info.name + " could not " + (job.is_verifying ? "verify" : "encode") + " stripe " +
                std::to_string(stripe.id().value()) + ", which will be tried again; if this lasts, see that node's log";
+    if (job.is_verifying) fault::Reached<"a stripe is given up during its verification">();
     LOG(WARNING) << trouble_;
     return false;
   }

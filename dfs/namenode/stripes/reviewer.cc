@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "common/fault/rare_branch.h"
 #include "common/observe/logging.h"
 #include "dfs/namenode/namespace/stripes.h"
 #include "dfs/namenode/ops/operation.h"
@@ -123,6 +124,7 @@ Task<void> StripeReviewer::Step(Core& core, const StripeEncoder& encoder) {
       const Dissolution dissolution = Judge(core, *stripe, usable_nodes);
       if (dissolution.reason.empty() || (is_busy && !dissolution.is_urgent)) continue;
       VLOG(1) << observe::kDebug << "stripe " << id << " is dissolved: " << dissolution.reason;
+      if (dissolution.is_urgent) fault::Reached<"a stripe in danger is dissolved">();
       dissolved.push_back(id);
       ended_at_ = core.clock.Now();
     }
