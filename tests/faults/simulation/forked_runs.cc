@@ -42,6 +42,18 @@ void SetMemory() {
   mallopt(M_MMAP_THRESHOLD, kHeapBytes / 2);
 }
 
+// Servers close their connections in an order that depends on their addresses. These must not depend on what the parent has freed,
+// for example while it parsed --verbose, so the run uses up all free chunks and begins at a round address.
+void BeginFreshHeap() {
+  constexpr size_t kLargestCachedBytes = 1032;  // glibc keeps a cache for each size up to this
+  constexpr uintptr_t kRoundBytes = 16 << 20;
+  static void* volatile taken = nullptr;
+  for (size_t bytes = kLargestCachedBytes; bytes >= 24; bytes -= 16) {
+    for (const size_t top = mallinfo2().keepcost; mallinfo2().keepcost == top;) taken = std::malloc(bytes);
+  }
+  taken = std::malloc(kRoundBytes - reinterpret_cast<uintptr_t>(taken) % kRoundBytes);
+}
+
 }  // namespace
 
 void Outcome::Say(const std::string& what) {
@@ -75,6 +87,7 @@ Outcome RunForked(uint64_t seed, const std::function<void(Outcome&)>& body) {
     close(ends[0]);
     alarm(kLongestSeconds);
     SetMemory();
+    BeginFreshHeap();
     if (quiet) Silence();
     const auto tell = [&outcome, to = ends[1]] { return write(to, &outcome, sizeof(outcome)) == sizeof(outcome); };
     Scheduler::Start(seed);

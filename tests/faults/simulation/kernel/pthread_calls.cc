@@ -62,6 +62,12 @@ int pthread_detach(pthread_t handle) {
   return 0;
 }
 
+// A run ends with _exit. The C library's list would grow at moments that depend on the parent, and so move the run's heap.
+int __cxa_atexit(void (*destroy)(void*), void* object, void* library) noexcept {  // NOLINT(bugprone-reserved-identifier)
+  SIM_REAL_(__cxa_atexit);
+  return Scheduler::active() ? 0 : real(destroy, object, library);
+}
+
 int pthread_setname_np(pthread_t handle, const char* name) {
   SIM_REAL_(pthread_setname_np);
   if (!Scheduler::active()) return real(handle, name);
