@@ -15,6 +15,7 @@ import sys
 class Bug:
     def __init__(self, name, about):
         self.name, self.about, self.file, self.old, self.new = name, about, "", "", ""
+        self.beside = []
 
 
 def read_table(path):
@@ -29,6 +30,10 @@ def read_table(path):
             bugs[-1].new += line[1:].strip() + " "
         elif re.fullmatch(r"\w+\.(cc|h)", line):
             bugs[-1].file = line
+        elif re.fullmatch(r"with \w+", line):
+            if line.split()[1] not in [bug.name for bug in bugs]:
+                sys.exit(f"{path}:{number}: no earlier bug has this name")
+            bugs[-1].beside.append(line.split()[1])
         elif re.fullmatch(r"\w+: .+", line):
             bugs.append(Bug(*line.split(": ", 1)))
         else:
@@ -57,10 +62,12 @@ def plant(name, source, bugs, table):
             sys.exit(f"{table}: {one.name} and {other.name} replace the same text")
     for begin, end, number, bug in reversed(places):
         old, new = source[begin:end], bug.new.strip()
+        numbers = [number] + [other_number for other_number, other in bugs if bug.name in other.beside]
+        is_planted = " || ".join(f"::tusk::planted_bug == {one}" for one in numbers)
         if old[-1] in ";}":
-            planted = f"{{ if (::tusk::planted_bug == {number}) {{ {new} }} else {{ {old} }} }}"
+            planted = f"{{ if ({is_planted}) {{ {new} }} else {{ {old} }} }}"
         else:
-            planted = f"(::tusk::planted_bug == {number} ? ({new}) : ({old}))"
+            planted = f"({is_planted} ? ({new}) : ({old}))"
         source = source[:begin] + planted + source[end:]
     return f'#include "{table.with_suffix(".h")}"\n' + source
 

@@ -22,17 +22,25 @@ if(NOT TUSK_SANITIZE AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
     target_link_options(${name} PRIVATE -Wl,--allow-multiple-definition)
   endfunction()
 
+  tusk_batches(faults tusk_simulation_faults SOURCES
+    bit_rot.cc disk_faults.cc failover_watch.cc nemesis.cc node_config.cc operator.cc rare_branches.cc run_plan.cc seed_runs.cc
+    stored_replicas.cc)
+  set(dfs tusk::common_cli tusk::common_config tusk::dfs_client tusk::dfs_datanode tusk::dfs_namenode)
+  add_library(tusk_simulation_faults OBJECT ${faults})
+  tusk_apply_common(tusk_simulation_faults)
+  target_link_libraries(tusk_simulation_faults PUBLIC ${dfs})
+  set(faults $<TARGET_OBJECTS:tusk_simulation_faults>)
+
   tusk_batches(world tusk_simulation_world SOURCES
-    bit_rot.cc disk_faults.cc failover_drill.cc failover_watch.cc job_workload.cc nemesis.cc operator.cc run_plan.cc shared_log.cc
-    snapshots.cc stored_replicas.cc verifier.cc workload.cc world.cc)
-  set(daemons tusk::common_cli tusk::common_config tusk::dfs_client tusk::dfs_datanode tusk::dfs_namenode tusk::mapreduce_jobtracker)
+    failover_drill.cc job_workload.cc shared_log.cc snapshots.cc verifier.cc workload.cc world.cc)
+  set(daemons ${dfs} tusk::mapreduce_jobtracker)
   add_library(tusk_simulation_world OBJECT ${world})
   tusk_apply_common(tusk_simulation_world)
   target_link_libraries(tusk_simulation_world PUBLIC ${daemons})
-  set(world $<TARGET_OBJECTS:tusk_simulation_world>)
+  set(world $<TARGET_OBJECTS:tusk_simulation_world> ${faults})
 
   tusk_simulated(simulation
-    SOURCES rare_branches.cc simulation_main.cc ${world}
+    SOURCES simulation_main.cc ${world}
     DEPS ${daemons})
   # A budget of time, not of seeds; tests/release runs many more.
   if(CMAKE_BUILD_TYPE STREQUAL "Release")
@@ -53,30 +61,52 @@ if(NOT TUSK_SANITIZE AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
     set_tests_properties(table_simulation PROPERTIES LABELS simulation TIMEOUT 600)
   endif()
 
-  # These are compiled into master_simulation once more, with the bugs of master_bugs.txt. The files are exactly the failover_sources
-  # of dfs/namenode and dfs/datanode, so that these two objects of the libraries are not linked.
-  set(buggy_folders coordination/raft coordination/group coordination/master)
-  set(buggy_files
-    dfs/namenode/core.cc dfs/namenode/service.cc dfs/namenode/blocks/leadership.cc dfs/namenode/edits/proposals.cc
-    dfs/namenode/ops/block_events.cc dfs/datanode/namenode_link.cc dfs/datanode/store/folder_identity.cc dfs/datanode/store/node_identity.cc)
-  set(planted ${CMAKE_CURRENT_BINARY_DIR}/planted_master_bugs)
-  list(TRANSFORM buggy_files PREPEND ${CMAKE_SOURCE_DIR}/ OUTPUT_VARIABLE patterns)
-  foreach(folder ${buggy_folders})
-    list(APPEND patterns ${CMAKE_SOURCE_DIR}/${folder}/*.cc ${CMAKE_SOURCE_DIR}/${folder}/*.h)
-  endforeach()
-  file(GLOB originals CONFIGURE_DEPENDS ${patterns})
-  list(TRANSFORM originals REPLACE "^${CMAKE_SOURCE_DIR}" ${planted} OUTPUT_VARIABLE copies)
-  string(JOIN "," buggy ${buggy_folders} ${buggy_files})
-  add_custom_command(
-    OUTPUT ${planted}/planted.cc ${planted}/tests/faults/simulation/master_bugs.h ${copies}
-    COMMAND tests/faults/raft/plant_bugs.py tests/faults/simulation/master_bugs.txt ${buggy} ${planted}
-    WORKING_DIRECTORY ${CMAKE_SOURCE_DIR}
-    DEPENDS ../raft/plant_bugs.py master_bugs.txt ${originals} COMMENT "planting master_bugs.txt")
-  tusk_simulated(master_simulation SOURCES master_simulation_main.cc master_world.cc ${planted}/planted.cc ${world} DEPS ${daemons})
-  target_include_directories(master_simulation BEFORE PRIVATE ${planted})
+  # tusk_planted(NAME TABLE FOLDERS ... FILES ...): compiles these sources into the program once more, with the bugs of the table.
+  function(tusk_planted name table)
+    cmake_parse_arguments(ARG "" "" "FOLDERS;FILES" ${ARGN})
+    cmake_path(GET table STEM stem)
+    cmake_path(REPLACE_EXTENSION table .h OUTPUT_VARIABLE header)
+    set(planted ${CMAKE_CURRENT_BINARY_DIR}/planted_${stem})
+    list(TRANSFORM ARG_FILES PREPEND ${CMAKE_SOURCE_DIR}/ OUTPUT_VARIABLE patterns)
+    foreach(folder ${ARG_FOLDERS})
+      list(APPEND patterns ${CMAKE_SOURCE_DIR}/${folder}/*.cc ${CMAKE_SOURCE_DIR}/${folder}/*.h)
+    endforeach()
+    file(GLOB originals CONFIGURE_DEPENDS ${patterns})
+    list(TRANSFORM originals REPLACE "^${CMAKE_SOURCE_DIR}" ${planted} OUTPUT_VARIABLE copies)
+    string(JOIN "," buggy ${ARG_FOLDERS} ${ARG_FILES})
+    add_custom_command(
+      OUTPUT ${planted}/planted.cc ${planted}/tests/faults/simulation/${header} ${copies}
+      COMMAND tests/faults/raft/plant_bugs.py tests/faults/simulation/${table} ${buggy} ${planted}
+      WORKING_DIRECTORY ${CMAKE_SOURCE_DIR}
+      DEPENDS ../raft/plant_bugs.py ${table} ${originals} COMMENT "planting ${table}")
+    target_sources(${name} PRIVATE ${planted}/planted.cc)
+    target_include_directories(${name} BEFORE PRIVATE ${planted})
+  endfunction()
+
+  tusk_simulated(master_simulation SOURCES master_simulation_main.cc master_world.cc ${world} DEPS ${daemons})
+  # The files are exactly the failover_sources of dfs/namenode and dfs/datanode, so that these two objects of the libraries are not linked.
+  tusk_planted(master_simulation master_bugs.txt
+    FOLDERS coordination/raft coordination/group coordination/master
+    FILES
+      dfs/namenode/core.cc dfs/namenode/service.cc dfs/namenode/blocks/leadership.cc dfs/namenode/edits/proposals.cc
+      dfs/namenode/ops/block_events.cc dfs/datanode/namenode_link.cc dfs/datanode/store/folder_identity.cc dfs/datanode/store/node_identity.cc)
   add_test(NAME master_simulation COMMAND master_simulation --seeds 40)
   add_test(NAME master_simulation_counter COMMAND master_simulation --counter --seeds 10)
   set_tests_properties(master_simulation master_simulation_counter PROPERTIES LABELS simulation TIMEOUT 600)
+
+  tusk_batches(stripes stripe_simulation_histories SOURCES
+    stripes/disk_audit.cc stripes/loss_budget.cc stripes/owed_files.cc stripes/reference_parity.cc stripes/stripe_cluster.cc
+    stripes/stripe_history.cc stripes/stripe_plan.cc stripes/stripe_workload.cc)
+  tusk_simulated(stripe_simulation SOURCES stripes/stripe_simulation_main.cc ${stripes} ${faults} DEPS ${dfs})
+  set(buggy_files "")
+  foreach(daemon dfs/namenode dfs/datanode)
+    get_directory_property(sources DIRECTORY ${CMAKE_SOURCE_DIR}/${daemon} DEFINITION stripe_sources)
+    list(TRANSFORM sources PREPEND ${daemon}/)
+    list(APPEND buggy_files ${sources})
+  endforeach()
+  tusk_planted(stripe_simulation stripes/stripe_bugs.txt FILES ${buggy_files})
+  add_test(NAME stripe_simulation COMMAND stripe_simulation --seeds 10000 --seconds 10)
+  set_tests_properties(stripe_simulation PROPERTIES LABELS simulation TIMEOUT 600)
 
   # Each function named here has a wrong body in planted_calls.cc.
   tusk_simulated(mutation_check

@@ -73,14 +73,25 @@ void BitRot::Strike(Random& random) {
   std::erase_if(blocks, [this](const auto& item) { return !item.second.contains(victim_) || item.second.size() < 3; });
   if (blocks.empty()) return;
   const auto& [id, holders] = AnyOf(blocks, random);
-  const StoredReplica& replica = holders.at(victim_);
+  Damage(victim_, id, holders.at(victim_), random);
+}
+
+void BitRot::StrikeAnyOf(int node, Random& random) {
+  const NoPreemption at_once;
+  const StoredReplicas replicas = FinalizedReplicasOf(node, plan_);
+  if (replicas.empty()) return;
+  const auto& [id, replica] = AnyOf(replicas, random);
+  Damage(node, id, replica, random);
+}
+
+void BitRot::Damage(int node, BlockId block, const StoredReplica& replica, Random& random) {
   const Place& place = random.OneIn(2) ? replica.data : replica.checksums;
   const uint64_t offset = place.begin + random.Below(place.size());
   // An unreadable segment would keep its whole folder from being opened.
-  if (replica.is_packed || &place != &replica.data || random.OneIn(2)) return Flip(victim_, id, place, offset, random);
-  LOG(INFO) << "simulation: byte " << offset << " of " << place.path << " of node " << victim_ << " cannot be read any more";
-  MachineDisk::Of(victim_).unreadable_bytes[place.path] = offset;
-  spots_.push_back({victim_, id, place, offset, {}, true});
+  if (replica.is_packed || &place != &replica.data || random.OneIn(2)) return Flip(node, block, place, offset, random);
+  LOG(INFO) << "simulation: byte " << offset << " of " << place.path << " of node " << node << " cannot be read any more";
+  MachineDisk::Of(node).unreadable_bytes[place.path] = offset;
+  spots_.push_back({node, block, place, offset, {}, true});
 }
 
 void BitRot::StrikeUnfinished(Random& random) const {
@@ -167,6 +178,12 @@ bool BitRot::IsVictimDispensable() const {
                                  [&](int node) { return node != victim_ && std::ranges::any_of(stored[node], has_it); }) >= 2;
   };
   return std::ranges::all_of(stored[victim_][0], is_elsewhere) && std::ranges::all_of(stored[victim_][1], is_elsewhere);
+}
+
+void BitRot::Forget() {
+  const NoPreemption at_once;
+  for (const Spot& spot : spots_) MachineDisk::Of(spot.node).disk().SyncDirectory(storage::ParentPath(spot.place.path)).ok();
+  spots_.clear();
 }
 
 std::string BitRot::Remaining() const {

@@ -22,6 +22,8 @@ class BitRot {
 
   // Flips a bit of a finalized replica of the victim, or makes one of its sectors unreadable.
   void Strike(Random& random);
+  // Does that to any finalized replica of this node. The caller answers for the block's survival.
+  void StrikeAnyOf(int node, Random& random);
   // Hits the files of an open replica of the victim, or its journal. The DataNodes must be down.
   void StrikeUnfinished(Random& random) const;
   // These hit every replica of one block. For the second, the DataNodes must be down.
@@ -32,6 +34,8 @@ class BitRot {
   int victim() const { return victim_; }
   // A sentence naming a replica that is still there with its damage; empty: all were repaired.
   std::string Remaining() const;
+  // Once all are repaired, keeps a power cut from bringing a damaged replica back.
+  void Forget();
 
  private:
   struct Spot {
@@ -45,6 +49,7 @@ class BitRot {
   using Holders = std::map<int, StoredReplica>;
   // The replicas of each block that have its highest generation, by node.
   std::map<dfs::BlockId, Holders> FindHolders(StoredReplicas (*replicas_of)(int, const RunPlan&)) const;
+  void Damage(int node, dfs::BlockId block, const StoredReplica& replica, Random& random);
   void Flip(int node, dfs::BlockId block, const Place& place, uint64_t offset, Random& random);
 
   const RunPlan& plan_;

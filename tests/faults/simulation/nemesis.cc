@@ -122,13 +122,28 @@ void Nemesis::Strike() {
   }
 }
 
+void Nemesis::StrikeAt(Machine& machine) {
+  const NoPreemption at_once;
+  const uint64_t blow = random_.Below(5);
+  LOG(INFO) << "simulation: aimed blow " << blow << " at " << machine.name();
+  switch (blow) {
+    case 0: machine.Kill(); return BootAt(Later(), machine);
+    case 1: machine.PowerCut(random_.OneIn(2)); return BootAt(Later(), machine);
+    case 2: return Isolate(machine, cluster_.machines);
+    case 3: return Isolate(machine, cluster_.namenodes);
+    default:
+      Scheduler::Get().Pause(machine.node());
+      return Scheduler::Get().At(Later(), [node = machine.node()] { Scheduler::Get().Resume(node); });
+  }
+}
+
 // A disk counts as failed after a minute, and only if the node has another.
 void Nemesis::HangDisk(const Machine& datanode) {
   disks_.Hang(datanode, plan_.folders > 1 && random_.OneIn(2) ? MuchLater(70 * kSecond) : Later());
 }
 
 void Nemesis::LoseDisk() {
-  if (has_lost_disk_ || !bit_rot_.IsVictimDispensable()) return;
+  if (!plan_.loses_disks || has_lost_disk_ || !bit_rot_.IsVictimDispensable()) return;
   has_lost_disk_ = true;
   needs_force_ = true;
   Machine& victim = **std::ranges::find(cluster_.datanodes, bit_rot_.victim(), &Machine::node);

@@ -33,6 +33,8 @@ class Nemesis {
   Nemesis(Cluster cluster, const RunPlan& plan, Random& random);
 
   void Strike();
+  // Kills, pauses or isolates this daemon for a while, or cuts its power.
+  void StrikeAt(Machine& machine);
   // The process of this node ended itself. False: it had no reason.
   bool MayDie(int node);
   // Gives the DataNode empty disks, whatever it holds.

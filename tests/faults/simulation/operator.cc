@@ -29,17 +29,19 @@ NodeAdminState AwaitLeaving(dfs::Admin& admin, dfs::DataNodeId id, Nanos heartbe
 
 }  // namespace
 
-void Operator::Work(dfs::Admin& admin, Random random, Nanos heartbeat, const std::function<bool(dfs::DataNodeId)>& reinstall) {
+void Operator::Work(dfs::Admin& admin, Random random, Nanos heartbeat, const std::function<bool(dfs::DataNodeId)>& reinstall,
+                    const std::function<bool(const dfs::DataNodeInfo&)>& may_take) {
   for (;;) {
     Scheduler::Get().Sleep(static_cast<Nanos>(random.Below(static_cast<uint64_t>(3 * heartbeat))));
     const auto report = admin.Report();
     if (!report.ok() || report->nodes.empty()) continue;
     const dfs::NodeReport& node = report->nodes[random.Below(report->nodes.size())];
-    if (retired_.contains(node.node.id)) continue;
+    if (retired_.contains(node.node.id) || (may_take && !may_take(node.node))) continue;
     if (random.OneIn(6)) admin.SaveNamespace().status().ok();
     if (random.OneIn(6)) admin.TellNode(IdOf(node), dfs::Admin::NodeTask::kReportAll).status().ok();
     const NodeAction action = random.OneIn(3) ? NodeAction::kMaintenance : NodeAction::kDecommission;
     LOG(INFO) << "simulation: the operator takes " << node.node.name << " out of service";
+    if (action == NodeAction::kMaintenance) sent_to_maintenance_.insert(node.node.id);
     if (!admin.OrderNode(IdOf(node), action, 0).ok()) continue;
     const bool is_empty = AwaitLeaving(admin, node.node.id, heartbeat) == NodeAdminState::kDecommissioned;
     if (is_empty && !random.OneIn(4) && reinstall(node.node.id)) {
@@ -50,14 +52,21 @@ void Operator::Work(dfs::Admin& admin, Random random, Nanos heartbeat, const std
   }
 }
 
-void Operator::KeepAllInService(dfs::Admin& admin) const {
+void Operator::Recommission(dfs::Admin& admin, const dfs::ClusterReport& report) {
+  for (const dfs::NodeReport& node : report.nodes) {
+    if (node.admin == NodeAdminState::kInService || retired_.contains(node.node.id)) continue;
+    admin.OrderNode(IdOf(node), NodeAction::kRecommission, 0).ok();
+  }
+  for (const dfs::DataNodeId id : std::set(sent_to_maintenance_)) {
+    const bool is_listed = std::ranges::count(report.nodes, id, [](const dfs::NodeReport& node) { return node.node.id; }) > 0;
+    if (is_listed || retired_.contains(id)) continue;
+    if (admin.OrderNode(std::to_string(id.value()), NodeAction::kRecommission, 0).ok()) sent_to_maintenance_.erase(id);
+  }
+}
+
+void Operator::KeepAllInService(dfs::Admin& admin) {
   for (;; Scheduler::Get().Sleep(2 * kSecond)) {
-    const auto report = admin.Report();
-    if (!report.ok()) continue;
-    for (const dfs::NodeReport& node : report->nodes) {
-      if (node.admin == NodeAdminState::kInService || retired_.contains(node.node.id)) continue;
-      admin.OrderNode(IdOf(node), NodeAction::kRecommission, 0).ok();
-    }
+    if (const auto report = admin.Report(); report.ok()) Recommission(admin, *report);
   }
 }
 

@@ -7,33 +7,31 @@
 #include <cstdio>
 #include <memory>
 #include <string>
-#include <vector>
-
-#include "common/fault/rare_branch.h"
 
 namespace tusk::sim {
 
-RareBranchCounts::RareBranchCounts() {
-  size_t count = 0;
-  for (const auto* branch = fault::RareBranch::first; branch != nullptr; branch = branch->next) ++count;
-  void* const shared = mmap(nullptr, count * sizeof(seeds_[0]), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+RareBranchCounts::RareBranchCounts(RareBranches counted) {
+  for (const auto* branch = fault::RareBranch::first; branch != nullptr; branch = branch->next) {
+    const bool is_of_stripes = branch->name.find("stripe") != std::string_view::npos;
+    if (is_of_stripes == (counted == RareBranches::kOfStripes)) branches_.push_back(branch);
+  }
+  const size_t count = branches_.size();
+  const size_t bytes = std::max<size_t>(count, 1) * sizeof(seeds_[0]);
+  void* const shared = mmap(nullptr, bytes, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
   CHECK(shared != MAP_FAILED) << "no page for the counts of rare branches";
   seeds_ = {static_cast<std::atomic<uint64_t>*>(shared), count};
   std::ranges::uninitialized_value_construct(seeds_);
 }
 
 void RareBranchCounts::AddThisRun() {
-  auto seeds = seeds_.begin();
-  for (const auto* branch = fault::RareBranch::first; branch != nullptr; branch = branch->next, ++seeds) {
-    if (branch->times_reached > 0) ++*seeds;
+  for (size_t i = 0; i < branches_.size(); ++i) {
+    if (branches_[i]->times_reached > 0) ++seeds_[i];
   }
 }
 
 void RareBranchCounts::Print() const {
   std::vector<std::pair<uint64_t, std::string>> rows;
-  for (const auto* branch = fault::RareBranch::first; branch != nullptr; branch = branch->next) {
-    rows.emplace_back(seeds_[rows.size()], branch->name);
-  }
+  for (size_t i = 0; i < branches_.size(); ++i) rows.emplace_back(seeds_[i], branches_[i]->name);
   std::ranges::sort(rows);
   for (const auto& [seeds, name] : rows) std::printf("%8lu seeds: %s\n", seeds, name.c_str());
 }

@@ -6,12 +6,18 @@
 #include <atomic>
 #include <cstdint>
 #include <span>
+#include <vector>
+
+#include "common/fault/rare_branch.h"
 
 namespace tusk::sim {
 
+// Only stripe_simulation sets an erasure coding policy. It answers for the marks that have the word "stripe".
+enum class RareBranches : uint8_t { kOfReplicas, kOfStripes };
+
 class RareBranchCounts {
  public:
-  RareBranchCounts();
+  explicit RareBranchCounts(RareBranches counted);
   // A seed's process calls this at its end.
   void AddThisRun();
   // Prints the counts, the rarest first.
@@ -19,7 +25,8 @@ class RareBranchCounts {
   int CountUnreached() const;
 
  private:
-  std::span<std::atomic<uint64_t>> seeds_;
+  std::vector<const fault::RareBranch*> branches_;
+  std::span<std::atomic<uint64_t>> seeds_;  // of each of those
 };
 
 }  // namespace tusk::sim

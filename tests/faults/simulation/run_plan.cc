@@ -1,16 +1,6 @@
 #include "tests/faults/simulation/run_plan.h"
 
-#include <initializer_list>
-
 namespace tusk::sim {
-namespace {
-
-template <class T>
-T OneOf(Random& random, std::initializer_list<T> values) {
-  return std::data(values)[random.Below(values.size())];
-}
-
-}  // namespace
 
 RunPlan DrawRunPlan(uint64_t seed, bool has_group) {
   Random random(seed * 0xD1342543DE82EF95 + 7);

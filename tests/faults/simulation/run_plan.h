@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstdint>
+#include <initializer_list>
 #include <map>
 #include <span>
 #include <string>
@@ -16,12 +17,15 @@ namespace tusk::sim {
 
 struct RunPlan {
   int datanodes = 4;
+  int racks = 2;
   int clients = 2;
   int folders = 1;  // of each DataNode
   int replication = 3;
   uint32_t chunk_bytes = 512;
   std::map<std::string, std::string> settings{};
   std::map<std::string, int> settings_in_heartbeats{};
+  // Whether the nemesis may destroy a disk whose blocks two other nodes have.
+  bool loses_disks = true;
   // An operator decommissions nodes and puts them into maintenance.
   bool has_operator = false;
   // Whether the weights of operations and faults are drawn, instead of the usual ones.
@@ -31,6 +35,11 @@ struct RunPlan {
   // At the end, each block must get all its replicas back.
   bool awaits_health = false;
 };
+
+template <class T>
+T OneOf(Random& random, std::initializer_list<T> values) {
+  return std::data(values)[random.Below(values.size())];
+}
 
 // A group of NameNodes keeps four DataNodes with one folder each, which its drills expect.
 RunPlan DrawRunPlan(uint64_t seed, bool has_group);

@@ -26,28 +26,7 @@ constexpr Nanos kLongestWork = 120 * kSecond;
 constexpr Nanos kLongestWorkOfGroup = 6 * kSecond;
 constexpr Nanos kLongestHealing = 300 * kSecond;
 constexpr Nanos kLongestVerifying = 1000 * kSecond;
-
-const std::vector<std::pair<std::string, std::string>> kSettings = {
-    {"dfs.block_size", "16k"},
-    {"dfs.packet_bytes", "4k"},
-    {"dfs.write_window_packets", "4"},
-    {"dfs.datanode_reserved", "1m"},
-    {"dfs.client_timeout", "60s"},
-    {"dfs.local_reads", "false"},  // descriptors cannot be passed on a disk in memory
-    {"dfs.namenode_dir", "/sim/namenode"},
-    {"dfs.namenode_cache", "1m"},
-    {"dfs.namenode_log_segment", "64k"},  // a run goes through several
-    {"dfs.webhdfs_requests", "1"},        // each costs a thread
-    {"dfs.audit_log", "off"},             // it does not use storage::Disk
-    {"dfs.user", "simulation"},
-};
-const std::vector<std::pair<std::string, int>> kSettingsInHeartbeats = {
-    {"dfs.heartbeat_interval", 1},           {"dfs.datanode_dead_after", 10}, {"dfs.replication_interval", 1},
-    {"dfs.pending_replication_timeout", 10}, {"dfs.data_timeout", 4},         {"dfs.scrub_period", 20},
-};
-constexpr uint16_t kSimulatedNameNodePort = 8020, kSimulatedJobTrackerPort = 8021;
-
-std::string Address(int node) { return "10.0.0." + std::to_string(node); }
+constexpr uint16_t kSimulatedJobTrackerPort = 8021;
 
 World* the_world = nullptr;
 
@@ -63,7 +42,7 @@ World::World(const WorldOptions& options)
       random_(options.seed * 0x9E3779B97F4A7C15 + 1),
       work_(options_.plan, random_),
       watch_(options.namenodes + options.plan.datanodes, [this](const std::string& broken) { Fail(broken); }),
-      jobs_(Masters(kSimulatedJobTrackerPort)) {
+      jobs_(MasterEndpoints(options_.namenodes, kSimulatedJobTrackerPort)) {
   the_world = this;
   const auto& limits = options_.plan.settings_in_heartbeats;
   if (const auto limit = limits.find("dfs.lease_hard_limit"); limit != limits.end())
@@ -98,54 +77,25 @@ World::World(const WorldOptions& options)
   nemesis_ = std::make_unique<Nemesis>(std::move(cluster), options_.plan, random_);
 }
 
-std::vector<net::Endpoint> World::Masters(uint16_t port) const {
-  std::vector<net::Endpoint> masters;
-  for (int i = 0; i < options_.namenodes; ++i) masters.push_back({Address(kFirstNameNode + i), port});
-  return masters;
-}
-
 config::Config World::ConfigOf(int node) const {
   const bool has_jobtracker = has_jobtrackers() && IsNameNode(node);
   config::Config config = has_jobtracker
                               ? config::Config::Defaults({dfs::kDfsSettings, mr::kMapReduceSettings, mr::kJobTrackerSettings})
                               : config::Config::Defaults({dfs::kDfsSettings});
-  const auto set = [&](const std::string& name, const std::string& value) {
-    const Status status = config.Set(name, value);
-    CHECK(status.ok()) << status;
-  };
-  for (const auto& [name, value] : kSettings) set(name, value);
-  const auto in_heartbeats = [this](int count) { return std::to_string(count * heartbeat() / kMilli) + "ms"; };
-  for (const auto& [name, count] : kSettingsInHeartbeats) set(name, in_heartbeats(count));
-  set("dfs.namenode_address", rpc::AddressListText(Masters(kSimulatedNameNodePort)));
-  set("dfs.namenode_http_address", Address(IsNameNode(node) ? node : kFirstNameNode) + ":9870");
-  if (has_group() && IsNameNode(node))
-    set("dfs.namenode_own_address", Address(node) + ":" + std::to_string(kSimulatedNameNodePort));
+  const auto set = [&](const std::string& name, const std::string& value) { SetChecked(config, name, value); };
   if (has_group() && options_.seed % 5 == 0) set("dfs.snapshot_interval_entries", "20");
   if (has_jobtracker) {
-    set("mapreduce.jobtracker_address", rpc::AddressListText(Masters(kSimulatedJobTrackerPort)));
-    set("mapreduce.jobtracker_http_address", Address(node) + ":50030");
+    set("mapreduce.jobtracker_address", rpc::AddressListText(MasterEndpoints(options_.namenodes, kSimulatedJobTrackerPort)));
+    set("mapreduce.jobtracker_http_address", AddressOf(node) + ":50030");
     set("mapreduce.jobtracker_dir", "/sim/jobtracker");
     set("mapreduce.history_dir", "");  // The verifier could not close a file that a crash has left open.
-    set("jobtracker.own_address", Address(node) + ":" + std::to_string(kSimulatedJobTrackerPort));
+    set("jobtracker.own_address", AddressOf(node) + ":" + std::to_string(kSimulatedJobTrackerPort));
     set("jobtracker.snapshot_bytes", "1k");
   }
   if (has_group() && node == kFirstClient) set("dfs.standby_reads", "true");
   // Blocks are small here: in half of the runs each has files of its own.
   if (options_.seed % 2 == 0) set("dfs.packed_block_bytes", "0");
-  const RunPlan& plan = options_.plan;
-  for (const auto& [name, value] : plan.settings) set(name, value);
-  for (const auto& [name, count] : plan.settings_in_heartbeats) set(name, in_heartbeats(count));
-  set("dfs.replication", std::to_string(plan.replication));
-  set("dfs.chunk_bytes", std::to_string(plan.chunk_bytes));
-  if (IsDataNode(node)) {
-    std::string folders = DataFolderOf(0);
-    for (int i = 1; i < plan.folders; ++i) folders += "," + DataFolderOf(i);
-    set("dfs.datanode_dir", folders);
-    set("dfs.datanode_host", Address(node));
-    set("dfs.node_name", "datanode" + std::to_string(node - kFirstDataNode + 1));
-    set("dfs.rack", "/rack" + std::to_string(node % 2));
-  }
-  if (node >= kVerifier) set("dfs.client_host", Address(node));
+  ConfigureNode(config, node, options_.namenodes, heartbeat(), options_.plan);
   return config;
 }
 
@@ -153,7 +103,7 @@ dfs::ClientOptions World::ClientOptionsOf(int node, int namenode) const {
   auto options = dfs::ClientOptions::FromConfig(ConfigOf(node));
   CHECK(options.ok()) << options.status();
   if (namenode != 0) {
-    options->namenode.host = Address(namenode);
+    options->namenode.host = AddressOf(namenode);
     options->namenodes.clear();
   }
   return *options;

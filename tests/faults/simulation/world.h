@@ -18,6 +18,7 @@
 #include "tests/faults/simulation/job_workload.h"
 #include "tests/faults/simulation/kernel/machine.h"
 #include "tests/faults/simulation/nemesis.h"
+#include "tests/faults/simulation/node_config.h"
 #include "tests/faults/simulation/operator.h"
 #include "tests/faults/simulation/run_plan.h"
 #include "tests/faults/simulation/workload.h"
@@ -45,10 +46,10 @@ class World {
   // Empty: every promise was kept. Otherwise what was broken.
   std::string Run();
 
-  static constexpr int kFirstNameNode = 1;
-  static constexpr int kFirstDataNode = 11;
-  static constexpr int kFirstClient = 31;
-  static constexpr int kVerifier = 30;
+  static constexpr int kFirstNameNode = kFirstNameNodeMachine;
+  static constexpr int kFirstDataNode = kFirstDataNodeMachine;
+  static constexpr int kVerifier = kFirstClientMachine;
+  static constexpr int kFirstClient = kVerifier + 1;
   static constexpr int kOperator = 39;
 
  private:
@@ -57,7 +58,6 @@ class World {
   dfs::ClientOptions ClientOptionsOf(int node, int namenode = 0) const;
   std::shared_ptr<dfs::FileSystem> Connect(int node) const;
   std::shared_ptr<dfs::Admin> ConnectAdmin(int node) const;
-  std::vector<net::Endpoint> Masters(uint16_t port) const;
   void RunNameNode(int node);
   void RunJobTracker(int node);
   void RunDataNode(int node);
