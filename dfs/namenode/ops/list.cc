@@ -20,15 +20,22 @@ struct Child {
   std::vector<LocatedBlock> blocks;
 };
 
-std::vector<LocatedBlock> Locate(Core& core, wire::ListRequest::Reader request, InodeId file, std::string_view host) {
+// Each look at a name in the request counts against its traversal limit, so these are taken from it once.
+struct Lister {
+  std::string_view user;
+  std::string_view host;
+  bool wants_open_blocks = false;
+};
+
+std::vector<LocatedBlock> Locate(Core& core, const Lister& lister, InodeId file) {
   std::vector<LocatedBlock> located;
   uint64_t offset = 0;
   for (const BlockRecord& block : FileBlocks(core.state->visible(), file)) {
-    if (block.under_construction && !request.getWithOpenBlocks()) break;
+    if (block.under_construction && !lister.wants_open_blocks) break;
     ReplicaLocator& locator = core.blocks.locator;
-    located.push_back(block.under_construction ? LocateOpenForReader(core, file, block, offset, host)
-                                               : locator.Locate(block, offset, host));
-    located.back().token = ReadToken(core, request.getCaller(), block.id);
+    located.push_back(block.under_construction ? LocateOpenForReader(core, file, block, offset, lister.host)
+                                               : locator.Locate(block, offset, lister.host));
+    located.back().token = ReadToken(core, lister.user, block.id);
     offset += block.length;
   }
   return located;
@@ -52,10 +59,10 @@ Task<Status> Serve(Core& core, const CallContext& call, Request<kList> request, 
   TUSK_CO_ASSIGN(Found found, FindAllowed(view, who, path, {}));
   if (found.inode.is_directory) TUSK_CO_TRY(CheckAllows(who, path, found.inode, kRead | kExecute));
   const auto may_locate = [&](const Inode& inode) { return request.getWithLocations() && Allows(who, inode, kRead); };
-  const std::string_view host = HostOf(request.getCaller(), call);
+  const Lister lister{ToView(request.getCaller().getUser()), HostOf(request.getCaller(), call), request.getWithOpenBlocks()};
   if (!found.inode.is_directory) {
     Child file{path, found.id, std::move(found.inode), {}};
-    if (may_locate(file.inode)) file.blocks = Locate(core, request, file.id, host);
+    if (may_locate(file.inode)) file.blocks = Locate(core, lister, file.id);
     Fill(file, path, PolicyOf(core, file.id), reply.initEntries(1)[0]);  // the whole path: it is not below the path asked for
     co_return OkStatus();
   }
@@ -96,7 +103,7 @@ Task<Status> Serve(Core& core, const CallContext& call, Request<kList> request, 
         if (!inode) continue;
       }
       Child child{std::move(name), id, std::move(*inode), {}};
-      if (!child.inode.is_directory && may_locate(child.inode)) child.blocks = Locate(core, request, id, host);
+      if (!child.inode.is_directory && may_locate(child.inode)) child.blocks = Locate(core, lister, id);
       blocks += child.blocks.size();
       children.push_back(std::move(child));
     }

@@ -61,7 +61,8 @@ Status LocateFile(Core& core, const FileReader& reader, const std::string& path,
   const auto is_unlocated = [](const LocatedBlock& block) { return block.locations.empty() || block.under_construction; };
   if (!core.leads() && std::ranges::any_of(located, is_unlocated)) return core.replication.NotLeader();
   TellStatus(core, found.id, found.inode, path, reply.initStatus());
-  for (LocatedBlock& block : located) block.token = ReadToken(core, reader.caller, block.block.id);
+  const std::string_view user = ToView(reader.caller.getUser());
+  for (LocatedBlock& block : located) block.token = ReadToken(core, user, block.block.id);
   auto blocks = reply.initBlocks(static_cast<unsigned>(located.size()));
   for (unsigned i = 0; i < located.size(); ++i) ToWire(located[i], blocks[i]);
   return OkStatus();

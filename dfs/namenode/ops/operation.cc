@@ -132,10 +132,10 @@ std::string WriteToken(Core& core, wire::CallerId::Reader caller, BlockId block)
   return core.tokens.Mint(block, kReadAccess | kWriteAccess | kCopyAccess, ToView(caller.getUser()), TokenEpoch(core));
 }
 
-std::string ReadToken(Core& core, wire::CallerId::Reader caller, BlockId block) {
+std::string ReadToken(Core& core, std::string_view user, BlockId block) {
   const BlockEntry* entry = core.blocks.blocks().Find(block);
   const bool is_encoded = entry != nullptr && entry->role != StripeRole::kNone;
-  return core.tokens.Mint(block, kReadAccess | (is_encoded ? kDecodeAccess : 0), ToView(caller.getUser()));
+  return core.tokens.Mint(block, kReadAccess | (is_encoded ? kDecodeAccess : 0), user);
 }
 
 uint8_t PolicyOf(const Core& core, InodeId inode) {

@@ -119,7 +119,7 @@ Task<Result<Answer>> ProposeOwn(Core& core, Fill fill) {
 
 // The right of this caller to write the block (and to read it, and to let DataNodes copy it).
 std::string WriteToken(Core& core, wire::CallerId::Reader caller, BlockId block);
-std::string ReadToken(Core& core, wire::CallerId::Reader caller, BlockId block);
+std::string ReadToken(Core& core, std::string_view user, BlockId block);
 // A block that an entry is to allocate, and the one that it has allocated (add_block.cc). kUnavailable: none of its DataNodes is
 // known now; the request is to be repeated.
 void SetTargets(const std::vector<DataNodeId>& nodes, capnp::List<uint64_t>::Builder out);
