@@ -32,9 +32,8 @@ bool NodeStanding::Silent(NodeIndex node) const {
 
 bool NodeStanding::MayReturnSoon(NodeIndex index) const {
   const Node& node = nodes_[index];
-  if (node.live || node.order == NodeOrder::kDecommission) return false;
-  if (node.order == NodeOrder::kMaintenance) return true;
-  return clock_.Now() - node.last_contact < options_.repair_delay && !nodes_.IsReplaced(index);
+  if (node.live || node.order == NodeOrder::kDecommission || nodes_.IsReplaced(index)) return false;
+  return node.order == NodeOrder::kMaintenance || clock_.Now() - node.last_contact < options_.repair_delay;
 }
 
 void NodeStanding::SetOrder(DataNodeId id, const NodeAdminRecord& record) {
@@ -65,6 +64,8 @@ void NodeStanding::Update(NodeIndex index) {
     LOG(INFO) << "DataNode " << node.info.name << " is " << Name(StateOf(order, false));
   }
   node.duty = DutyOf(node.order, node.live || node.awaited);
+  // A node that was reinstalled during its maintenance never returns, and no report lists it.
+  if (node.duty == Duty::kAbsent && nodes_.IsReplaced(index)) node.duty = Duty::kDead;
   node.overcounted = (node.overcounted || IsReadable(table_.duty(index))) && !IsReadable(node.duty);
   nodes_.Reindex(index);
   const bool changed = table_.SetNode(index, node.duty, RackNumber(node.info.rack));
@@ -145,6 +146,17 @@ void NodeStanding::Look(BlockId id, size_t in_service) {
   table_.Refresh(id);
   const Node& node = nodes_[pass_->node];
   if (std::find(entry->replicas.begin(), entry->replicas.end(), pass_->node) == entry->replicas.end()) return;
+  // After a restart or a failover, a block may still be counted on nodes that have deleted it as surplus.
+  const auto is_unconfirmed = [&](NodeIndex index) {
+    const Node& other = nodes_[index];
+    const bool owes_report = !other.settled || other.unreported[InventoryDigest::BucketOf(id)];
+    return index != pass_->node && (other.awaited || (other.live && owes_report));
+  };
+  if (node.order == NodeOrder::kDecommission && std::ranges::any_of(entry->replicas, is_unconfirmed)) {
+    ++pass_->figures.blocks;
+    pass_->figures.bytes += entry->length;
+    return;
+  }
   if (entry->role == StripeRole::kNone || entry->role == StripeRole::kReturning) {
     pass_->figures.Add(node.order, entry->inode, entry->length, entry->expected, table_.TallyOf(*entry), in_service);
   } else if (table_.HoldsBack(*entry, node.order)) {

@@ -47,7 +47,8 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kFindBlock> request, 
   const BlockTable& blocks = core.blocks.blocks();
   const BlockEntry* entry = blocks.Find(id);
   const std::string path = entry == nullptr ? "" : PathOfFile(core, entry->inode);
-  if (path.empty()) {
+  // A snapshot may still have a block that was concatenated to a file which is deleted now.
+  if (entry == nullptr || (path.empty() && entry->role == StripeRole::kNone)) {
     co_return NotFound("block blk_" + std::to_string(id.value()) + " does not exist; its file may have been deleted");
   }
   ToWire(Block{id, entry->generation, entry->length}, reply.initBlock());

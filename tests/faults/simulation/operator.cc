@@ -41,7 +41,6 @@ void Operator::Work(dfs::Admin& admin, Random random, Nanos heartbeat, const std
     if (random.OneIn(6)) admin.TellNode(IdOf(node), dfs::Admin::NodeTask::kReportAll).status().ok();
     const NodeAction action = random.OneIn(3) ? NodeAction::kMaintenance : NodeAction::kDecommission;
     LOG(INFO) << "simulation: the operator takes " << node.node.name << " out of service";
-    if (action == NodeAction::kMaintenance) sent_to_maintenance_.insert(node.node.id);
     if (!admin.OrderNode(IdOf(node), action, 0).ok()) continue;
     const bool is_empty = AwaitLeaving(admin, node.node.id, heartbeat) == NodeAdminState::kDecommissioned;
     if (is_empty && !random.OneIn(4) && reinstall(node.node.id)) {
@@ -56,11 +55,6 @@ void Operator::Recommission(dfs::Admin& admin, const dfs::ClusterReport& report)
   for (const dfs::NodeReport& node : report.nodes) {
     if (node.admin == NodeAdminState::kInService || retired_.contains(node.node.id)) continue;
     admin.OrderNode(IdOf(node), NodeAction::kRecommission, 0).ok();
-  }
-  for (const dfs::DataNodeId id : std::set(sent_to_maintenance_)) {
-    const bool is_listed = std::ranges::count(report.nodes, id, [](const dfs::NodeReport& node) { return node.node.id; }) > 0;
-    if (is_listed || retired_.contains(id)) continue;
-    if (admin.OrderNode(std::to_string(id.value()), NodeAction::kRecommission, 0).ok()) sent_to_maintenance_.erase(id);
   }
 }
 

@@ -19,15 +19,13 @@ class Operator {
   // taken out of service, so that several threads can work side by side.
   [[noreturn]] void Work(dfs::Admin& admin, Random random, Nanos heartbeat, const std::function<bool(dfs::DataNodeId)>& reinstall,
                          const std::function<bool(const dfs::DataNodeInfo&)>& may_take = nullptr);
-  // Recommissions each node of the report that is out of service and still has its disks. It also ends each maintenance that it has
-  // ordered, because the report does not list a node that was reinstalled meanwhile, whose replicas would be awaited for ever.
+  // Recommissions each node of the report that is out of service and still has its disks.
   void Recommission(dfs::Admin& admin, const dfs::ClusterReport& report);
   // Does so for ever, also for a node that registers late.
   [[noreturn]] void KeepAllInService(dfs::Admin& admin);
 
  private:
   std::set<dfs::DataNodeId> retired_;
-  std::set<dfs::DataNodeId> sent_to_maintenance_;
 };
 
 // Forces the recovery of each file that stays open, as an operator must after a node is lost for good.

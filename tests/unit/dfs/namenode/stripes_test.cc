@@ -312,6 +312,36 @@ TEST_F(StripesTest, DecommissioningMovesMembersAndSaysWhenNoNodeCanTakeThem) {
   EXPECT_THAT(Report().obstacle, HasSubstr("the cluster has 4"));
 }
 
+TEST_F(StripesTest, DecommissioningDoesNotRelyOnAReplicaThatItsNodeHasNotConfirmed) {
+  Encode();
+  const uint64_t keeper = Holders("/cold/a").at(0);
+  const uint64_t trimmed = *std::ranges::find_if(beating, [this](uint64_t node) { return disks[node].empty(); });
+  // The NameNode still counts a replica that was deleted just before its restart.
+  Received(trimmed, blocks[0]);
+  Stop(trimmed);
+  RestartWithNodes(true);
+  ASSERT_TRUE(Order(keeper, wire::NodeAdminRequest::Action::DECOMMISSION).ok());
+  Run(3s);
+  EXPECT_FALSE(core->blocks.nodes().IsDecommissioned(*core->blocks.nodes().Find(DataNodeId(keeper))));
+  Run(20s);
+  EXPECT_TRUE(core->blocks.nodes().IsDecommissioned(*core->blocks.nodes().Find(DataNodeId(keeper))));
+}
+
+TEST_F(StripesTest, ANodeThatIsReinstalledDuringItsMaintenanceIsNotAwaited) {
+  Encode();
+  const uint64_t node = Holders("/cold/a").at(0);
+  ASSERT_TRUE(Order(node, wire::NodeAdminRequest::Action::MAINTENANCE).ok());
+  Stop(node);
+  Run(15s);
+  DataNodeInfo successor = NodeInfo(node, "/rack1");
+  successor.id = DataNodeId(99);
+  ASSERT_TRUE(core->blocks.Register(successor, 1).ok());
+  ReportAll(99, {});
+  beating.push_back(99);
+  Run(3s);
+  EXPECT_EQ(rebuilt, std::vector{blocks[0].id});
+}
+
 TEST_F(StripesTest, MaintenanceCopiesNothingWhileTheOtherNodesCanDecode) {
   Encode();
   const uint64_t node = Holders("/cold/a").at(0);
