@@ -36,15 +36,21 @@ def test_checksums_times_and_snapshot_differences_are_the_same_after_encoding(st
     paths = cluster.write("/cold", [rng.randbytes(BLOCK + 112 * KIB + beyond) for beyond in (-1, 0, 1)])
     cluster.tusk("dfs", "-touch", "-t", "20200102:030405", *paths)
     cluster.tusk("dfsadmin", "-allowSnapshot", "/cold")
-    cluster.tusk("dfs", "-createSnapshot", "/cold", "before")
 
     def appearance():
         return (cluster.tusk("dfs", "-stat", "%n %b %o %r %Y", "/cold", *paths), cluster.tusk("dfs", "-checksum", "-md5", *paths),
                 cluster.tusk("dfs", "-count", "-q", "/cold"), cluster.tusk("dfs", "-du", "/cold"))
 
-    before, accessed = appearance(), cluster.tusk("dfs", "-stat", "%X", *paths)
+    def access_times():
+        return cluster.tusk("dfs", "-stat", "%X", *paths).split()
+
+    untouched, before = access_times(), appearance()
+    # Asking for a checksum is an access, which the NameNode records a little later.
+    wait_until(lambda: not set(access_times()) & set(untouched), "the accesses are recorded")
+    cluster.tusk("dfs", "-touch", "-a", "-t", "20200102:030405", *paths)
+    cluster.tusk("dfs", "-createSnapshot", "/cold", "before")
     cluster.encode("/")
-    assert cluster.tusk("dfs", "-stat", "%X", *paths) == accessed
+    assert access_times() == untouched
     assert appearance() == before
     cluster.tusk("dfs", "-createSnapshot", "/cold", "after")
     for later in "after", ".":
