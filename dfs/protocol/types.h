@@ -55,9 +55,9 @@ struct LocatedBlock {
   Block block;
   uint64_t offset = 0;                  // of its first byte in the file
   std::vector<DataNodeInfo> locations;  // nearest first
-  bool corrupt = false;
-  bool under_construction = false;  // replicas may have more than block.length
-  std::string token{};              // right to use it (block_token.h)
+  bool corrupt = false;                 // the locations and the decoders have only damaged replicas to read
+  bool under_construction = false;      // replicas may have more than block.length
+  std::string token{};                  // right to use it (block_token.h)
   // Of an encoded block: nodes that have no replica, and serve it by decoding its stripe. They are the last choice.
   std::vector<DataNodeInfo> decoders{};
   StripeStatus stripe{};

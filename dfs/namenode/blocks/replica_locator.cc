@@ -27,16 +27,18 @@ LocatedBlock ReplicaLocator::Locate(const BlockRecord& record, uint64_t offset, 
   if (entry == nullptr) return located;
   located.block.generation = entry->generation;             // that of a snapshot's record may be older
   std::vector<NodeIndex> nodes = LiveHoldersOf(record.id);  // A snapshot may have the beginning of an open block.
+  Decoders decoders;
   if (const std::optional<Stripe> stripe = table_.StripeOf(*entry)) {
     located.stripe = table_.StatusOf(*stripe);
-    for (const NodeIndex node : ChooseDecoders(*stripe, record.id, host)) {
-      located.decoders.push_back(nodes_[node].info);
-      located.decoders.back().local_socket.clear();
-    }
+    decoders = ChooseDecoders(*stripe, record.id, host);
   }
-  if (nodes.empty() && located.decoders.empty()) {
+  for (const NodeIndex node : decoders.nodes) {
+    located.decoders.push_back(nodes_[node].info);
+    located.decoders.back().local_socket.clear();
+  }
+  if (nodes.empty() && (decoders.nodes.empty() || decoders.need_corrupt_replicas)) {
     nodes = LiveCorruptOf(record.id);
-    located.corrupt = !nodes.empty();
+    located.corrupt = !nodes.empty() || !decoders.nodes.empty();
   }
   Order(nodes, host);
   for (const NodeIndex node : nodes) {
@@ -78,16 +80,18 @@ std::vector<NodeIndex> ReplicaLocator::LiveCorruptOf(BlockId id) const {
 }
 
 // They are holders of other members, which saves one read over the network. Together with the block's own holders they are one
-// more than the nodes that may fail.
-std::vector<NodeIndex> ReplicaLocator::ChooseDecoders(const Stripe& stripe, BlockId id, std::string_view host) {
+// more than the nodes that may fail. Corrupt replicas count as sources, since most of their chunks are usually good.
+ReplicaLocator::Decoders ReplicaLocator::ChooseDecoders(const Stripe& stripe, BlockId id, std::string_view host) {
   const std::vector<NodeIndex> own = LiveHoldersOf(id);
   const std::vector<NodeIndex> corrupt = LiveCorruptOf(id);
   std::vector<NodeIndex> nodes;
+  size_t good = 0;
   size_t sources = 0;
   for (const StripeMember& member : stripe.members) {
     if (member.block.id == id) continue;
     const std::vector<NodeIndex> holders = LiveHoldersOf(member.block.id);
-    if (!holders.empty()) ++sources;
+    if (!holders.empty()) ++good;
+    if (!holders.empty() || !LiveCorruptOf(member.block.id).empty()) ++sources;
     for (const NodeIndex node : holders) {
       const auto times = std::ranges::count(nodes, node) + std::ranges::count(own, node) + std::ranges::count(corrupt, node);
       if (times == 0 && nodes_[node].decodes) nodes.push_back(node);
@@ -97,7 +101,7 @@ std::vector<NodeIndex> ReplicaLocator::ChooseDecoders(const Stripe& stripe, Bloc
   if (sources < stripe.code.data || own.size() >= wanted) return {};
   Order(nodes, host);
   nodes.resize(std::min(nodes.size(), wanted - own.size()));
-  return nodes;
+  return {std::move(nodes), good < stripe.code.data};
 }
 
 StripeLayout ReplicaLocator::LayoutOf(const Stripe& stripe) const {

@@ -33,9 +33,14 @@ class ReplicaLocator {
   StripeLayout LayoutOf(const Stripe& stripe) const;
 
  private:
+  struct Decoders {
+    std::vector<NodeIndex> nodes;
+    bool need_corrupt_replicas = false;
+  };
+
   void Order(std::vector<NodeIndex>& nodes, std::string_view host);
   std::vector<NodeIndex> LiveCorruptOf(BlockId id) const;
-  std::vector<NodeIndex> ChooseDecoders(const Stripe& stripe, BlockId id, std::string_view host);
+  Decoders ChooseDecoders(const Stripe& stripe, BlockId id, std::string_view host);
 
   Random& random_;
   const NodeTable& nodes_;

@@ -92,7 +92,7 @@ BlockVerdict JudgeBlock(const FileStatus& file, const LocatedBlock& block, const
     }
   }
   verdict.encoded = block.stripe.id != 0;
-  const bool is_decodable = !block.decoders.empty() || (verdict.encoded && block.stripe.margin >= 0);
+  const bool is_decodable = (!block.decoders.empty() && !block.corrupt) || (verdict.encoded && block.stripe.margin >= 0);
   verdict.decoded = is_decodable && (block.corrupt || block.locations.empty());
   verdict.corrupt = !verdict.decoded && block.corrupt;
   verdict.missing = !verdict.decoded && !block.corrupt && block.locations.empty();

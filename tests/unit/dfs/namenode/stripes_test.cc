@@ -217,6 +217,17 @@ TEST_F(StripesTest, AReportOfDamageCondemnsThatMemberAlone) {
   EXPECT_EQ(Replicas(), 5U);
 }
 
+TEST_F(StripesTest, ABlockIsDecodedFromDamagedMembersIfNothingElseIsLeft) {
+  Encode();
+  const uint64_t damaged = Holders("/cold/b").at(0);
+  Event(Holders("/cold/a").at(0), BlockEventKind::kDeleted, blocks[0]);
+  Event(Holders("/cold/c").at(0), BlockEventKind::kDeleted, blocks[2]);
+  Event(damaged, BlockEventKind::kCorrupt, blocks[1]);
+  const LocatedBlock located = BlocksOf("/cold/a").at(0);
+  EXPECT_TRUE(located.corrupt);
+  EXPECT_EQ(located.decoders.size(), 2U);
+}
+
 TEST_F(StripesTest, TheSurvivorsOfALostStripeGetReplicasAndOnlyTheLostBlocksAreMissing) {
   Encode();
   for (const size_t member : {0, 3, 4})
