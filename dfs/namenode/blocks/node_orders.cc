@@ -88,8 +88,20 @@ bool NodeOrders::IsNeeded(NodeIndex index, const Block& replica) const {
   if (entry == nullptr) return false;
   // While a block is written, its pipeline has what older generations have, and more.
   if (replica.generation < entry->generation && entry->state == BlockState::kOpen) return false;
-  const uint16_t bucket = InventoryDigest::BucketOf(replica.id);
-  return std::none_of(entry->replicas.begin(), entry->replicas.end(), [&](NodeIndex other) {
+  if (IsConfirmedElsewhere(*entry, index)) return false;
+  // An outdated replica would keep its node from rebuilding the block, and a stripe may have no other node to spare.
+  const std::optional<Stripe> stripe = table_.StripeOf(*entry);
+  if (!stripe || stripe->state != StripeState::kActive || replica.generation >= entry->generation) return true;
+  const auto sources = std::ranges::count_if(stripe->members, [&](const StripeMember& member) {
+    const BlockEntry* source = table_.Find(member.block.id);
+    return source != nullptr && IsConfirmedElsewhere(*source, index);
+  });
+  return sources < stripe->code.data;
+}
+
+bool NodeOrders::IsConfirmedElsewhere(const BlockEntry& entry, NodeIndex index) const {
+  const uint16_t bucket = InventoryDigest::BucketOf(entry.id);
+  return std::ranges::any_of(entry.replicas, [&](NodeIndex other) {
     return other != index && nodes_[other].live && nodes_[other].settled && !nodes_[other].unreported[bucket];
   });
 }

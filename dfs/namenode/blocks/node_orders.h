@@ -59,6 +59,7 @@ class NodeOrders {
   void ClaimRecovery(NodeIndex primary, const NodeCommand& order);
   void ReleaseRetained(NodeIndex node);
   void TakeDeletions(NodeIndex node, TimePoint now, Taken* taken);
+  bool IsConfirmedElsewhere(const BlockEntry& entry, NodeIndex index) const;
   bool IsNeeded(NodeIndex node, const Block& replica) const;
 
   const BlockOptions& options_;

@@ -17,6 +17,8 @@ constexpr int kLateHeartbeats = 3;
 // Where heartbeats are faster, a busy machine must not look like a silent one.
 constexpr std::chrono::milliseconds kShortestHeartbeat{1000};
 
+bool OwesReport(const Node& node) { return node.awaited || (node.live && (!node.settled || node.unreported.any())); }
+
 }  // namespace
 
 void NodeStanding::Restore(NodeIndex node, const NodeRecord& record) {
@@ -125,6 +127,7 @@ void NodeStanding::WalkSome(size_t replicas) {
     if (!pass_) {
       pass_ = Pass{};
       pass_->node = waiting_.front();
+      pass_->began_confirmed = !OwesReport(nodes_[pass_->node]);
       waiting_.pop_front();
       waiting_at_.erase(pass_->node);
     }
@@ -147,11 +150,7 @@ void NodeStanding::Look(BlockId id, size_t in_service) {
   const Node& node = nodes_[pass_->node];
   if (std::find(entry->replicas.begin(), entry->replicas.end(), pass_->node) == entry->replicas.end()) return;
   // After a restart or a failover, a block may still be counted on nodes that have deleted it as surplus.
-  const auto is_unconfirmed = [&](NodeIndex index) {
-    const Node& other = nodes_[index];
-    const bool owes_report = !other.settled || other.unreported[InventoryDigest::BucketOf(id)];
-    return index != pass_->node && (other.awaited || (other.live && owes_report));
-  };
+  const auto is_unconfirmed = [this](NodeIndex index) { return OwesReport(nodes_[index]); };
   if (node.order == NodeOrder::kDecommission && std::ranges::any_of(entry->replicas, is_unconfirmed)) {
     ++pass_->figures.blocks;
     pass_->figures.bytes += entry->length;
@@ -183,6 +182,7 @@ void NodeStanding::EndPass() {
   const NodeIndex index = pass_->node;
   Node& node = nodes_[index];
   BlockingFigures figures = pass_->figures;
+  const bool is_confirmed = pass_->began_confirmed && !OwesReport(node);
   Write(index, false);
   node.overcounted = false;
   nodes_.Reindex(index);
@@ -199,6 +199,8 @@ void NodeStanding::EndPass() {
   // Before safe mode is over, and while the node has not named its replicas, nothing can be said.
   const bool known = table_.queues_started() && (!node.live || node.figures.blocks == 0 || !node.replicas.empty());
   if (!known || !figures.none() || node.admin_complete) return;
+  // It may have received replicas just before a restart of the NameNode, which are not recorded.
+  if (node.order == NodeOrder::kDecommission && !is_confirmed) return;
   fault::Reached<"a decommission or maintenance is complete">();
   node.admin_complete = true;
   LOG(INFO) << "DataNode " << node.info.name << " is " << Name(StateOf(node.order, true))

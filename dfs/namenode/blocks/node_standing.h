@@ -56,6 +56,7 @@ class NodeStanding {
     NodeIndex node = 0;
     Inventory::Position position;
     BlockingFigures figures;
+    bool began_confirmed = false;  // the node had reported all its replicas
   };
   bool IsWalked(NodeIndex node) const { return pass_ && pass_->node == node; }
   void Write(NodeIndex node, bool recount);

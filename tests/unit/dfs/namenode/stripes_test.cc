@@ -228,6 +228,20 @@ TEST_F(StripesTest, ABlockIsDecodedFromDamagedMembersIfNothingElseIsLeft) {
   EXPECT_EQ(located.decoders.size(), 2U);
 }
 
+TEST_F(StripesTest, AnOutdatedReplicaDoesNotKeepTheLastFreeNodeFromRebuilding) {
+  Encode();
+  std::vector<uint64_t> free;
+  std::ranges::copy_if(beating, std::back_inserter(free), [this](uint64_t node) { return disks[node].empty(); });
+  Stop(free.at(1));
+  Stop(Holders("/cold/a").at(0));
+  Advance(20s);
+  Block outdated = blocks[0];
+  outdated.generation = Generation(outdated.generation.value() - 1);
+  Store(free.at(0), outdated);
+  Run(90s);
+  EXPECT_EQ(Holders("/cold/a"), std::vector{free.at(0)});
+}
+
 TEST_F(StripesTest, TheSurvivorsOfALostStripeGetReplicasAndOnlyTheLostBlocksAreMissing) {
   Encode();
   for (const size_t member : {0, 3, 4})
@@ -336,6 +350,16 @@ TEST_F(StripesTest, DecommissioningDoesNotRelyOnAReplicaThatItsNodeHasNotConfirm
   EXPECT_FALSE(core->blocks.nodes().IsDecommissioned(*core->blocks.nodes().Find(DataNodeId(keeper))));
   Run(20s);
   EXPECT_TRUE(core->blocks.nodes().IsDecommissioned(*core->blocks.nodes().Find(DataNodeId(keeper))));
+}
+
+TEST_F(StripesTest, DecommissioningWaitsForTheLeavingNodeToReport) {
+  Encode();
+  const uint64_t node = *std::ranges::find_if(beating, [this](uint64_t each) { return disks[each].empty(); });
+  Stop(node);
+  RestartWithNodes(true);
+  ASSERT_TRUE(Order(node, wire::NodeAdminRequest::Action::DECOMMISSION).ok());
+  Run(3s);
+  EXPECT_FALSE(core->blocks.nodes().IsDecommissioned(*core->blocks.nodes().Find(DataNodeId(node))));
 }
 
 TEST_F(StripesTest, ANodeThatIsReinstalledDuringItsMaintenanceIsNotAwaited) {
