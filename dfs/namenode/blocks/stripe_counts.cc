@@ -161,6 +161,8 @@ bool BlockTable::HoldsBack(const BlockEntry& member, NodeOrder order) const {
   if (order == NodeOrder::kMaintenance) {
     return TallyOf(member).in_service == 0 && MarginOf(stripe->code, SitesOf(*stripe, IsServing)) < 0;
   }
+  // A node that is down for maintenance may never return.
+  if (const ReplicaTally tally = TallyOf(member); tally.in_service + tally.maintenance == 0) return true;
   const bool keeps_rack_rule = SurvivesRackLoss(stripe->code, SitesOf(*stripe, IsReadable));
   const MemberSites staying = SitesOf(*stripe, IsStaying);
   const Keepers keepers = ChooseKeepers(staying, keeps_rack_rule ? PerRack(stripe->code) : kAnyPerRack);

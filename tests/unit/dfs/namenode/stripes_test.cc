@@ -362,6 +362,18 @@ TEST_F(StripesTest, DecommissioningWaitsForTheLeavingNodeToReport) {
   EXPECT_FALSE(core->blocks.nodes().IsDecommissioned(*core->blocks.nodes().Find(DataNodeId(node))));
 }
 
+TEST_F(StripesTest, DecommissioningDoesNotRelyOnANodeThatIsDownForMaintenance) {
+  Encode();
+  const uint64_t dead = Holders("/cold/a").at(0);
+  Stop(dead);
+  Run(90s);
+  const uint64_t keeper = Holders("/cold/a").at(0);
+  ASSERT_TRUE(Order(dead, wire::NodeAdminRequest::Action::MAINTENANCE).ok());
+  ASSERT_TRUE(Order(keeper, wire::NodeAdminRequest::Action::DECOMMISSION).ok());
+  Run(10s);
+  EXPECT_FALSE(core->blocks.nodes().IsDecommissioned(*core->blocks.nodes().Find(DataNodeId(keeper))));
+}
+
 TEST_F(StripesTest, ANodeThatIsReinstalledDuringItsMaintenanceIsNotAwaited) {
   Encode();
   const uint64_t node = Holders("/cold/a").at(0);
