@@ -122,6 +122,9 @@ struct DataNode::Impl {
     hooks.suspected = [this](const Block& block) {
       if (care) care->CheckFirst(block);
     };
+    hooks.inventory_doubted = [this] {
+      if (care) care->LookForFiles();
+    };
     hooks.released = [this](const std::string& directory) {
       std::lock_guard lock(local_mutex);
       if (local_server && directory == local_directory) local_server.reset();

@@ -64,6 +64,15 @@ void FolderCare::CheckFirst(const Block& block) {
   changed_.notify_all();
 }
 
+void FolderCare::LookForFiles() {
+  std::lock_guard lock(mutex_);
+  for (Folder& folder : all_) {
+    folder.scrubber->LookForFiles();
+    folder.work = true;
+  }
+  changed_.notify_all();
+}
+
 void FolderCare::SetPace(const Pace& pace) {
   std::lock_guard lock(mutex_);
   pace_ = pace;

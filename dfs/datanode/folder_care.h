@@ -37,6 +37,7 @@ class FolderCare {
 
   void Look(const std::string& directory);  // probe it soon
   void CheckFirst(const Block& block);      // somebody had trouble reading it
+  void LookForFiles();                      // of all replicas
   void SetPace(const Pace& pace);           // soon
   void Stop();
 

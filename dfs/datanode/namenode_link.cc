@@ -516,7 +516,10 @@ void NameNodeLink::Execute(capnp::List<wire::Command>::Reader commands) {
       case wire::Command::INTERRUPT:
         commands_.Interrupt(FromWire(command.getInterrupt().getBlock()), DataNodeId(command.getInterrupt().getBlamed()));
         break;
-      case wire::Command::REPORT_ALL: report_due_ = true; break;
+      case wire::Command::REPORT_ALL:
+        report_due_ = true;
+        store_.DoubtInventory();
+        break;
       case wire::Command::REPORT_BUCKETS:
         for (const uint16_t bucket : command.getReportBuckets()) buckets_due_.insert(bucket);
         break;

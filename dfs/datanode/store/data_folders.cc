@@ -238,6 +238,10 @@ void DataFolders::Suspect(const Block& block) const {
   if (options_.hooks.suspected) options_.hooks.suspected(block);
 }
 
+void DataFolders::DoubtInventory() const {
+  if (options_.hooks.inventory_doubted) options_.hooks.inventory_doubted();
+}
+
 std::optional<ReplicaState> DataFolders::StateOf(BlockId id) const {
   const auto store = Find(id);
   return store == nullptr ? std::nullopt : store->StateOf(id);

@@ -46,6 +46,7 @@ class DataFolders {
     std::function<void(Duration)> synced;
     std::function<void(const std::string& directory)> trouble;  // CheckFolder should look at it, soon; must be quick
     std::function<void(const Block&)> suspected;                // somebody should verify this replica, soon; must be quick
+    std::function<void()> inventory_doubted;                    // somebody should look for all replicas' files; must be quick
     std::function<void(const Status&)> give_up;                 // default: ends the process
     // TryToTakeBack calls these: while the node has no file of a failed folder open, and when the folder is in use again.
     std::function<void(const std::string& directory)> released;
@@ -93,6 +94,8 @@ class DataFolders {
   void ReportDamage(const Block& block);
   // Somebody had trouble reading this replica, which may or may not be its fault: it is verified before any others.
   void Suspect(const Block& block) const;
+  // Replicas whose files have vanished are soon reported as damaged.
+  void DoubtInventory() const;
   Inventory TakeInventory(const std::function<void(const Inventory&)>& at_snapshot = nullptr,
                           std::span<const uint16_t> buckets = {}) const;
   InventoryDigest Digest() const;

@@ -13,12 +13,17 @@ namespace {
 
 constexpr auto kSaveEvery = std::chrono::minutes(1);
 constexpr auto kAtMostIdle = std::chrono::hours(1);
+constexpr auto kLookEvery = std::chrono::hours(6);
+constexpr uint64_t kCostOfLook = 8 << 10;  // in bytes, for the files of one replica
 constexpr size_t kMaxSuspects = 10'000;
 constexpr size_t kMinBatch = 1024;
 constexpr int kBusyCost = 4;
 constexpr uint64_t kMinRate = 1 << 20;  // what is asked for by CheckFirst is verified in any case
 
 Duration FromMillis(int64_t ms) { return std::chrono::milliseconds(ms); }
+
+// Few passes over the whole table, however many replicas there are.
+size_t BatchSize(const BlockStore& store) { return std::max(kMinBatch, store.finalized_count() / 64); }
 
 bool SaysDamaged(const Status& status) { return status.code() == Code::kCorruption || status.code() == Code::kIoError; }
 
@@ -30,7 +35,8 @@ Scrubber::Scrubber(DataFolders& folders, size_t index, const Clock& clock, Optio
       clock_(clock),
       options_(std::move(options)),
       bucket_(std::max(options_.bytes_per_second, kMinRate), clock.Now()),
-      saved_at_(clock.Now()) {
+      saved_at_(clock.Now()),
+      looked_at_(clock.Now()) {
   cursor_.round_began_ms = clock.WallMillis();
   const auto store = folders.store(index);
   if (store == nullptr) return;
@@ -73,8 +79,7 @@ bool Scrubber::TakeNext(BlockStore& store, Block* block, Duration* idle) {
     cursor_.round_began_ms = clock_.WallMillis();
   }
   if (batch_.empty()) {
-    // Few passes over the whole table, however many replicas there are.
-    batch_ = store.ReplicasFrom(cursor_.next, std::max(kMinBatch, store.finalized_count() / 64));
+    batch_ = store.ReplicasFrom(cursor_.next, BatchSize(store));
     std::reverse(batch_.begin(), batch_.end());
   }
   if (batch_.empty()) {
@@ -98,6 +103,7 @@ Duration Scrubber::Run() {
     Check(*store, block);
     return Duration::zero();
   }
+  if (LookForSomeFiles(*store)) return Duration::zero();
   Duration idle{};
   if (!TakeNext(*store, &block, &idle)) return idle;
   Check(*store, block);
@@ -105,6 +111,30 @@ Duration Scrubber::Run() {
   unsaved_ = true;
   SaveSometimes();
   return Duration::zero();
+}
+
+bool Scrubber::LookForSomeFiles(BlockStore& store) {
+  if (!look_from_) {
+    const bool is_due = options_.bytes_per_second > 0 && clock_.Now() - looked_at_ >= kLookEvery;
+    if (!wants_look_.exchange(false) && !is_due) return false;
+    look_from_ = BlockId();
+  }
+  const std::vector<Block> blocks = store.FinalizedFrom(*look_from_, BatchSize(store));
+  storage::Disk& disk = folders_.disk(index_);
+  for (const Block& block : blocks) {
+    look_from_ = BlockId(block.id.value() + 1);
+    const auto replica = store.Describe(block.id);
+    if (!replica || replica->packed) continue;
+    if (!AwaitTurn(kCostOfLook)) return true;
+    const auto data = disk.Stat(store.layout().FinalizedData(block.id));
+    const bool has_data = data.ok() && data->size == block.length;
+    if (!has_data || !disk.Stat(store.layout().FinalizedMeta(block.id, block.generation)).ok()) Check(store, block);
+  }
+  if (blocks.empty()) {
+    look_from_.reset();
+    looked_at_ = clock_.Now();
+  }
+  return true;
 }
 
 // Once more after a mismatch: a recovery may have cut the replica while it was read.
@@ -144,11 +174,14 @@ void Scrubber::CheckUnfinished(BlockStore& store, BlockId id) {
              << checked.message();
 }
 
-Status Scrubber::Pace(uint64_t bytes) {
+bool Scrubber::AwaitTurn(uint64_t bytes) {
   const uint64_t now = options_.client_bytes ? options_.client_bytes() : 0;
   const bool busy = std::exchange(client_bytes_, now) != now;
-  const Duration wait = bucket_.Take(busy ? bytes * kBusyCost : bytes, clock_.Now());
-  if (!options_.wait(wait)) return Cancelled("the DataNode stops");
+  return options_.wait(bucket_.Take(busy ? bytes * kBusyCost : bytes, clock_.Now()));
+}
+
+Status Scrubber::Pace(uint64_t bytes) {
+  if (!AwaitTurn(bytes)) return Cancelled("the DataNode stops");
   checked_bytes_ += bytes;
   return OkStatus();
 }

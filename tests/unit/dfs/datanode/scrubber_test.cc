@@ -69,6 +69,27 @@ TEST_F(Scrub, FindsMissingAndShortFiles) {
                                               {ReplicaChange::kCorrupt, MakeBlock(5, 5, 3000)}}));
 }
 
+TEST_F(Scrub, FindsVanishedFilesBetweenRoundsWithoutReadingTheOthers) {
+  scrubber_->SetPace(1'000'000, std::chrono::days(21));
+  RunDry();
+  ASSERT_TRUE(disks_[0]->Remove(DataPath(3)).ok());
+  clock_.Advance(std::chrono::hours(5));
+  RunDry();
+  EXPECT_TRUE(events_.empty());
+  clock_.Advance(std::chrono::hours(1));
+  RunDry();
+  EXPECT_EQ(events_, (std::vector<BlockEvent>{{ReplicaChange::kCorrupt, MakeBlock(3, 5, 3000)}}));
+  EXPECT_EQ(scrubber_->checked(), 10u);
+}
+
+TEST_F(Scrub, LooksForFilesWhenAskedAlsoIfItIsSwitchedOff) {
+  Begin(0);
+  ASSERT_TRUE(disks_[0]->Remove(DataPath(7) + "_5.meta").ok());
+  scrubber_->LookForFiles();
+  RunDry();
+  EXPECT_EQ(events_, (std::vector<BlockEvent>{{ReplicaChange::kCorrupt, MakeBlock(7, 5, 3000)}}));
+}
+
 TEST_F(Scrub, BeginsARoundEachPeriod) {
   EXPECT_LE(RunDry(), std::chrono::hours(1));
   EXPECT_EQ(scrubber_->checked(), 10u);
