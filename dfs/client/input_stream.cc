@@ -372,8 +372,13 @@ Status DfsInputStream::FetchFrom(uint64_t position) {
 }
 
 void DfsInputStream::NoteFailure(Cursor& cursor, const Block& block, const DataNodeInfo& node, const Status& status) {
-  const std::string where =
-      (node.name.empty() ? "DataNode" : node.name) + " at " + node.host + ":" + std::to_string(node.data_port);
+  std::string where = (node.name.empty() ? "DataNode" : node.name) + " at " + node.host + ":" + std::to_string(node.data_port);
+  {
+    std::lock_guard lock(plan_mutex_);
+    const LocatedBlock* located = plan_.BlockAt(cursor.position);
+    if (located != nullptr && std::ranges::count(located->decoders, node.id, &DataNodeInfo::id) > 0)
+      where += ", which could not decode it from its stripe";
+  }
   cursor.last_error = where + ": " + status.message();
   if (status.code() == Code::kPermissionDenied && !std::exchange(cursor.tokens_renewed, true)) {
     // The token has expired, or the DataNode does not know the NameNode's keys yet: fresh tokens come with fresh locations.

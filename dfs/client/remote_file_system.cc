@@ -558,11 +558,15 @@ Result<ContentSummary> RemoteFileSystem::Summary(const std::string& path) {
 }
 
 Result<FileChecksum> RemoteFileSystem::Checksum(const std::string& path, ChecksumKind kind) {
-  TUSK_ASSIGN(LocatedFile file, Locate(path, 0, UINT64_MAX));
-  if (file.status.is_directory) return Status(Code::kIsADirectory, path + " is a directory; a checksum is of a file");
-  TUSK_TRY(LearnFileLength(*context_, path, &file));
-  if (!file.blocks.empty() && file.blocks.back().block.length == 0) file.blocks.pop_back();
-  return ComputeChecksum(*context_, file, kind);
+  for (size_t attempt = 0;; ++attempt) {
+    TUSK_ASSIGN(LocatedFile file, Locate(path, 0, UINT64_MAX));
+    if (file.status.is_directory) return Status(Code::kIsADirectory, path + " is a directory; a checksum is of a file");
+    TUSK_TRY(LearnFileLength(*context_, path, &file));
+    if (!file.blocks.empty() && file.blocks.back().block.length == 0) file.blocks.pop_back();
+    Result<FileChecksum> checksum = ComputeChecksum(*context_, file, kind);
+    if (checksum.status().code() != Code::kUnavailable || attempt == kReplicaPauses.size()) return checksum;
+    std::this_thread::sleep_for(kReplicaPauses[attempt]);
+  }
 }
 
 Status RemoteFileSystem::Publish(const std::string& job, uint64_t epoch, const std::string& directory,

@@ -73,7 +73,7 @@ Status StripeHistory::Drive() {
   const bool is_outage = random_.OneIn(2);
   doing_ = "before the end";
   losses_.BeginRound(is_outage);
-  TUSK_TRY(is_outage ? Outage() : ReadEverything(true));
+  TUSK_TRY(is_outage ? Outage() : ReadEverything());
   const bool deletes = random_.OneIn(2);
   doing_ = deletes ? "after all was deleted" : "after all policies were removed";
   const auto end = [this, deletes] { return deletes ? workload_->DeleteEverything() : workload_->RemoveAllPolicies(); };
@@ -116,15 +116,13 @@ void StripeHistory::RewriteBeforeCommit() {
 
 Status StripeHistory::Outage() {
   losses_.StrikeAll();
-  const bool restarts = random_.OneIn(4);
-  if (restarts) {
+  if (random_.OneIn(4)) {
     Machine& leader = cluster_.Leader();
     LOG(INFO) << "simulation: " << leader.name() << " restarts during the outage";
     leader.PowerCut(random_.OneIn(2));
     leader.Boot();
   }
-  // Unlike a read, a checksum does not wait for DataNodes that have yet to register.
-  const Status read = ReadEverything(!restarts);
+  const Status read = ReadEverything();
   return read.ok() ? read : Internal("during an outage, " + read.message());
 }
 
@@ -243,13 +241,13 @@ Status StripeHistory::AwaitHealing() {
   }
 }
 
-Status StripeHistory::ReadEverything(bool with_checksums) {
+Status StripeHistory::ReadEverything() {
   LOG(INFO) << "simulation: reads everything";
   Status first_error;
   size_t reading = owed_.files.size();
   for (const auto& entry : owed_.files) {
     SpawnDetached(StripeCluster::kAuditor, "reader", [&, file = &entry] {
-      const ReadKind also = with_checksums && random_.OneIn(2) ? ReadKind::kChecksum : ReadKind::kRanges;
+      const ReadKind also = random_.OneIn(2) ? ReadKind::kChecksum : ReadKind::kRanges;
       for (const ReadKind kind : {also, ReadKind::kWhole}) {
         if (kind != ReadKind::kWhole && random_.OneIn(2)) continue;
         const Status read = ReadAndCompare(*fs_, file->first, *file->second.bytes, kind, random_).status;

@@ -45,7 +45,7 @@ class StripeHistory {
   Status CheckHealed();
   Status AwaitHealing();
   // Reads all files side by side, once. No read may fail.
-  Status ReadEverything(bool with_checksums);
+  Status ReadEverything();
   void Pause(uint64_t most_heartbeats);
   void Fail(const std::string& broken);
 
