@@ -38,11 +38,12 @@ void DiagnoseBlocks(const boost::json::object& status, std::vector<Finding>* fin
   }
   if (few > missing) {
     const uint64_t copied = Blocks(status, "pending_replication");
-    findings->push_back({Severity::kWarning, "blocks-under-replicated", Count(few - missing, "block"),
-                         std::string(few - missing == 1 ? "has" : "have") + " fewer replicas than wanted; " +
-                             std::to_string(copied) + " are being copied",
-                         because.empty() ? "a node has gone, or there are fewer nodes than replicas are wanted" : because,
-                         "tusk dfsadmin -report"});
+    findings->push_back(
+        {Severity::kWarning, "blocks-under-replicated", Count(few - missing, "block"),
+         std::string(few - missing == 1 ? "has" : "have") + " fewer replicas than wanted; " + std::to_string(copied) +
+             " are being copied",
+         because.empty() ? "a node has gone or is leaving, or the files want more nodes or racks than are in service" : because,
+         "tusk dfsadmin -report"});
   }
   if (const uint64_t corrupt = Blocks(status, "corrupt_replicas"); corrupt > 0) {
     findings->push_back({Severity::kWarning, "replicas-corrupt", Count(corrupt, "replica"),

@@ -56,6 +56,7 @@ ErasureReport ErasureFromWire(wire::ClusterReportReply::Erasure::Reader from) {
           .lost = from.getLost(),
           .margin = from.getMargin(),
           .waiting_bytes = from.getWaitingBytes(),
+          .is_counting = from.getCounting(),
           .obstacle = from.getObstacle().cStr()};
 }
 

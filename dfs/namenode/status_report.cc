@@ -54,7 +54,8 @@ void ToJson(const ErasureReport& report, JsonWriter& json) {
     json.Add("parity_bytes", report.parity_bytes, "deleted_bytes", report.deleted_bytes);
     json.Add("replicated_bytes", report.replicated_bytes, "saved_bytes", report.saved_bytes());
     json.Add("encoding", report.encoding, "dissolving", report.dissolving, "degraded", report.degraded, "lost", report.lost);
-    json.Add("margin", int{report.margin}, "waiting_bytes", report.waiting_bytes, "obstacle", report.obstacle);
+    json.Add("margin", int{report.margin}, "waiting_bytes", report.waiting_bytes, "counting", report.is_counting);
+    json.Add("obstacle", report.obstacle);
   });
 }
 

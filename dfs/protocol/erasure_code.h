@@ -68,7 +68,8 @@ struct ErasureReport {
   int8_t margin = 0;      // the lowest of any stripe, as in StripeStatus; meaningless without stripes
   // Blocks that are old enough and still replicated, as far as the NameNode has looked, and why they stay so.
   uint64_t waiting_bytes = 0;
-  std::string obstacle{};  // a sentence with the remedy; empty: nothing keeps blocks from being encoded
+  bool is_counting = false;  // it has not yet looked everywhere, so more may wait
+  std::string obstacle{};    // a sentence with the remedy; empty: nothing keeps blocks from being encoded
 
   uint64_t stored_bytes() const { return data_bytes + parity_bytes + deleted_bytes; }
   // This is negative if the files had a single replica.

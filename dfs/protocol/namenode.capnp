@@ -551,6 +551,7 @@ struct ClusterReportReply {
     margin @10 :Int8;
     waitingBytes @11 :UInt64;
     obstacle @12 :Text;
+    counting @13 :Bool;
   }
 }
 

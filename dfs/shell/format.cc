@@ -43,10 +43,17 @@ ListWidths WidthsOf(std::span<const FileStatus> files, bool human, ListWidths wi
   return widths;
 }
 
+std::string HdfsPolicyName(ErasureCode code) { return code.encodes() ? Name(code) + "-1024k" : "replication"; }
+
+std::string ListedPolicy(const FileStatus& file, const ErasurePolicy& policy) {
+  if (policy.code.encodes()) return HdfsPolicyName(policy.code);
+  if (!file.is_directory) return "Replicated";
+  return policy.directory.empty() ? "" : HdfsPolicyName(policy.code);
+}
+
 std::string ListLine(const FileStatus& file, const ListWidths& widths, const ListStyle& style, const ErasurePolicy& policy) {
-  const char* const otherwise = file.is_directory && policy.directory.empty() ? "" : "Replicated";
-  const std::string erasure_coding =
-      style.erasure_coding ? Left(policy.code.encodes() ? Name(policy.code) : otherwise, 10) + " " : "";
+  const size_t policy_width = policy.directory.empty() ? 10 : 12;
+  const std::string erasure_coding = style.erasure_coding ? Left(ListedPolicy(file, policy), policy_width) + " " : "";
   const std::string path = file.symlink.empty() ? file.path : file.path + " -> " + file.symlink;
   return ModeText(file) + (file.has_acl ? "+" : " ") + Right(ReplicationText(file), widths.replication) + " " +
          Left(file.owner, widths.owner) + " " + Left(file.group, widths.group) + " " + erasure_coding +

@@ -17,6 +17,9 @@ struct ListWidths {
 };
 // At least what earlier lines had: columns of a long listing only grow.
 ListWidths WidthsOf(std::span<const FileStatus> files, bool human, ListWidths widths = {});
+std::string HdfsPolicyName(ErasureCode code);
+// The policy as HDFS lists it: none for a directory that has no policy, and "Replicated" for a file that is not to be encoded.
+std::string ListedPolicy(const FileStatus& file, const ErasurePolicy& policy);
 struct ListStyle {
   bool human = false, access_time = false, hide_unprintable = false, erasure_coding = false;
 };

@@ -105,9 +105,10 @@ std::string BlockedBy(const BlockingFigures& figures, const std::string& path, s
   }
   if (figures.starved_members > 0) {
     const ErasureCode code = figures.starved_code;
+    const std::string per_rack = std::to_string(code.parity);
     add("no node can take " + Count(figures.starved_members, "erasure-coded block") + ": " + Name(code) + " needs " +
-        Count(code.members(), "node") + ", at most " + std::to_string(code.parity) +
-        " of them in each of several racks; add a node, or remove the policy");
+        Count(code.members(), "node") + ", and with several racks only " + per_rack +
+        " of each count; add a node (to a rack with fewer than " + per_rack + " in service), or remove the policy");
   }
   if (figures.missing > 0) add(Count(figures.missing, "block") + " cannot be copied: no live node has a replica");
   if (figures.open > 0) {

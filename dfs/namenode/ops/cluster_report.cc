@@ -22,7 +22,8 @@ void FillAdmin(const Core& core, const Node& node, WireNode::Builder out) {
   if (node.order == NodeOrder::kInService) return;
   const auto& orders = core.blocks.standing.admin_orders();
   if (const auto order = orders.find(node.info.id); order != orders.end()) out.setAdminUntilMs(order->second.until_ms);
-  out.setEstimateMs(node.admin_complete ? 0 : node.estimate.LeftMs());
+  const bool is_starved = node.blocking.starved_blocks + node.blocking.starved_members > 0;
+  out.setEstimateMs(node.admin_complete ? 0 : is_starved ? -1 : node.estimate.LeftMs());
   if (node.admin_complete) return;
   out.setBlocking(node.blocking.blocks + node.blocking.open);
   out.setBlockingBytes(node.blocking.bytes);
@@ -75,6 +76,7 @@ void FillErasure(const ErasureReport& report, wire::ClusterReportReply::Erasure:
   out.setLost(report.lost);
   out.setMargin(report.margin);
   out.setWaitingBytes(report.waiting_bytes);
+  out.setCounting(report.is_counting);
   out.setObstacle(report.obstacle);
 }
 

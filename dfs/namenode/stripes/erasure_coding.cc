@@ -53,6 +53,7 @@ Task<void> ErasureCoding::Step(Core& core) {
 void ErasureCoding::Search(const Core& core) {
   if (!search_) {
     if (!encoder.is_idle() || (!is_hurried_ && core.clock.Now() < next_pass_)) return;
+    has_counted_ = has_counted_ && !is_hurried_;
     is_hurried_ = false;
     search_.emplace();
     steps_ = 0;
@@ -61,11 +62,26 @@ void ErasureCoding::Search(const Core& core) {
   if (!search_->is_done() && groups_.size() < kMaxWaitingGroups) {
     search_->Step(core, groups_);
     ++steps_;
+  } else if (!search_->is_done()) {
+    CountAhead(core);
   }
+  has_counted_ = has_counted_ || Furthest().is_done();
   if (!search_->is_done() || !groups_.empty() || !encoder.is_idle()) return;
   waiting_bytes_ = WaitingOfPass();
   search_.reset();
+  counter_.reset();
   next_pass_ = core.clock.Now() + PauseAfterPass(core, steps_);
+}
+
+void ErasureCoding::CountAhead(const Core& core) {
+  if (!counter_ || (!counter_->is_done() && counter_->found_bytes() < search_->found_bytes())) counter_ = search_;
+  std::deque<BlockGroup> unused;
+  counter_->Step(core, unused);
+}
+
+const ColdSearch& ErasureCoding::Furthest() const {
+  const bool is_ahead = counter_ && !search_->is_done() && counter_->found_bytes() >= search_->found_bytes();
+  return is_ahead ? *counter_ : *search_;
 }
 
 Task<void> ErasureCoding::BeginStripes(Core& core) {
@@ -83,7 +99,8 @@ Task<void> ErasureCoding::BeginStripes(Core& core) {
 
 uint64_t ErasureCoding::WaitingOfPass() const {
   if (!search_) return 0;
-  return search_->found_bytes() - std::min(search_->found_bytes(), encoder.committed_bytes() - committed_before_pass_);
+  const uint64_t found = Furthest().found_bytes();
+  return found - std::min(found, encoder.committed_bytes() - committed_before_pass_);
 }
 
 ErasureReport ErasureCoding::Report(const Core& core) const {
@@ -103,7 +120,9 @@ ErasureReport ErasureCoding::Report(const Core& core) const {
   if (lowest != counts.stripes_by_margin.end())
     report.margin = static_cast<int8_t>(lowest - counts.stripes_by_margin.begin() - 1);
   if (report.policies == 0) return report;
-  report.waiting_bytes = search_ && search_->is_done() ? WaitingOfPass() : std::max(waiting_bytes_, WaitingOfPass());
+  const bool is_pass_counted = search_ && Furthest().is_done();
+  report.waiting_bytes = is_pass_counted ? WaitingOfPass() : std::max(waiting_bytes_, WaitingOfPass());
+  report.is_counting = is_hurried_ || !has_counted_ || (counter_ && !is_pass_counted);
   for (size_t i = 0; i < kErasureCodes.size() && report.obstacle.empty(); ++i) {
     if (totals.policies[i] > 0) report.obstacle = ObstacleFor(core, kErasureCodes[i]);
   }

@@ -28,16 +28,22 @@ class ErasureCoding {
  private:
   void Search(const Core& core);
   Task<void> BeginStripes(Core& core);
+  void CountAhead(const Core& core);
+  // The search or its copy, whichever is further. A pass must be under way.
+  const ColdSearch& Furthest() const;
   uint64_t WaitingOfPass() const;
 
   StripeReviewer reviewer_;
   std::optional<ColdSearch> search_;  // nothing: it pauses
-  std::deque<BlockGroup> groups_;     // found, and not begun
+  // While the search waits for the encoder, a copy of it runs ahead and counts the backlog.
+  std::optional<ColdSearch> counter_;
+  std::deque<BlockGroup> groups_;  // found, and not begun
   size_t steps_ = 0;
   uint64_t committed_before_pass_ = 0;
   uint64_t waiting_bytes_ = 0;  // after the last whole pass
   TimePoint next_pass_;
   bool is_hurried_ = false;
+  bool has_counted_ = false;  // since the last change of a policy
 };
 
 }  // namespace tusk::dfs::namenode

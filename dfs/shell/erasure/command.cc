@@ -156,7 +156,7 @@ Result<std::string> ChangeErasurePolicy(const ErasureSession& session, const std
     TUSK_ASSIGN(const ErasurePolicy inherited, fs->GetErasurePolicy(path));
     if (inherited.code.encodes()) return "It now inherits " + Name(inherited.code) + " from " + inherited.directory + ".";
   }
-  if (!code || !code->encodes()) return std::string("Its encoded files get their replicas back in the background.");
+  if (!code || !code->encodes()) return std::string("If it has encoded files, they get their replicas back in the background.");
   // The policy is set, so a report that cannot be had is no failure.
   const Result<UsableNodes> usable = AskUsableNodes(session);
   if (const std::string why = usable.ok() ? WhyTooSmall(*usable, *code) : ""; !why.empty())
@@ -168,6 +168,8 @@ Result<std::string> ChangeErasurePolicy(const ErasureSession& session, const std
 
 int RunErasureCommand(const std::vector<std::string>& args, const ErasureSession& session) {
   const std::string first = args.empty() ? "" : args[0];
+  if (first == "-help" && args.size() == 2)
+    return RunHdfsErasureVerb({(args[1].starts_with('-') ? "" : "-") + args[1], first}, session);
   if (first.size() > 2 && first[0] == '-' && first[1] != '-' && first != "-help") return RunHdfsErasureVerb(args, session);
   CLI::App app(
       "Erasure coding stores cold files in about half the space of three replicas. A directory's policy applies to everything "

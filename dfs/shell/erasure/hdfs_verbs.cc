@@ -8,6 +8,7 @@
 #include "common/base/try.h"
 #include "common/cli/exit_code.h"
 #include "dfs/shell/erasure/command.h"
+#include "dfs/shell/format.h"
 
 namespace tusk::dfs::shell {
 namespace {
@@ -19,8 +20,6 @@ struct HdfsEcWords {
   std::vector<ErasureCode> policies;
   bool replicates = false;
 };
-
-std::string HdfsPolicyName(ErasureCode code) { return code.encodes() ? Name(code) + "-1024k" : "replication"; }
 
 Result<int> HdfsSetPolicy(const ErasureSession& session, const HdfsEcWords& words) {
   if (words.replicates && !words.policies.empty())

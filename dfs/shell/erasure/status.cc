@@ -41,9 +41,21 @@ std::string SavedText(const ErasureReport& report) {
   return text + ratios.data();
 }
 
-std::string DamageText(int margin) {
-  return margin < 0 ? "some data cannot be read; `tusk fsck` names the files" : "the encoded data " + MarginText(margin);
+std::string WaitingText(const ErasureReport& report) {
+  const std::string amount = AmountText(report.waiting_bytes);
+  return report.is_counting ? "at least " + amount + "; the NameNode is still counting" : amount;
 }
+
+// Each margin is absent if there is no such data.
+std::string SafetyLine(std::optional<int> encoded, std::optional<int> replicated) {
+  if (encoded.value_or(0) < 0 || replicated.value_or(0) < 0)
+    return FigureLine("Safety", "some data cannot be read; `tusk fsck` names the files");
+  std::string text = encoded ? "the encoded data " + MarginText(*encoded) : "";
+  if (replicated) text += (encoded ? "; " : "") + ("the replicated data " + MarginText(*replicated));
+  return text.empty() ? "" : FigureLine("Safety", text);
+}
+
+std::optional<int> LowerMargin(std::optional<int> a, std::optional<int> b) { return a && b ? std::min(a, b) : a ? a : b; }
 
 }  // namespace
 
@@ -89,8 +101,8 @@ std::string ErasureReportText(const ErasureReport& report) {
   std::string text = FigureLine("Policies", std::to_string(report.policies)) + FigureLine("Stripes", StripesText(report));
   text += FigureLine("Encoded", AmountText(report.data_bytes)) + FigureLine("Parity", AmountText(report.parity_bytes));
   if (report.deleted_bytes > 0) text += FigureLine("Deleted but kept", AmountText(report.deleted_bytes));
-  text += FigureLine("Saved", SavedText(report)) + FigureLine("Waiting", AmountText(report.waiting_bytes));
-  if (report.stripes > 0) text += FigureLine("Safety", DamageText(report.margin));
+  text += FigureLine("Saved", SavedText(report)) + FigureLine("Waiting", WaitingText(report));
+  if (report.stripes > 0) text += SafetyLine(report.margin, std::nullopt);
   return report.obstacle.empty() ? text : text + FigureLine("Obstacle", report.obstacle);
 }
 
@@ -100,7 +112,7 @@ void AddErasureReport(const ErasureReport& report, JsonWriter& json) {
   json.Add("replicated_bytes", report.replicated_bytes, "saved_bytes", report.saved_bytes(), "encoding", report.encoding);
   json.Add("dissolving", report.dissolving, "degraded", report.degraded, "lost", report.lost);
   json.Add("margin", report.stripes > 0 ? int{report.margin} : int{kMaxParity});
-  json.Add("waiting_bytes", report.waiting_bytes, "obstacle", report.obstacle);
+  json.Add("waiting_bytes", report.waiting_bytes, "counting", report.is_counting, "obstacle", report.obstacle);
 }
 
 uint64_t& TreeEncoding::ReasonToStay(const FileStatus& file, const Block& block, ErasureCode policy) {
@@ -117,17 +129,17 @@ void TreeEncoding::AddFile(const LocatedFile& file, ErasureCode policy) {
   for (const LocatedBlock& block : file.blocks) {
     const uint64_t length = block.block.length;
     listed += length;
-    int survived = block.corrupt ? -1 : static_cast<int>(block.locations.size()) - 1;
+    const int survived = block.corrupt ? -1 : static_cast<int>(block.locations.size()) - 1;
     if (block.stripe.id != 0 && block.stripe.code.data > 0) {
       stripes_[block.stripe.id] = block.stripe;
       sums_.data_bytes += length;
       encoded_bytes_[block.stripe.code] += length;
       sums_.replicated_bytes += length * file.status.replication;
-      survived = std::max<int>(survived, block.stripe.margin);
+      encoded_margin_ = LowerMargin(encoded_margin_, std::max<int>(survived, block.stripe.margin));
     } else {
       ReasonToStay(file.status, block.block, policy) += length;
+      replicated_margin_ = LowerMargin(replicated_margin_, survived);
     }
-    failures_survived_ = std::min(failures_survived_.value_or(survived), survived);
   }
   // A listing lacks the block that is being written, and all blocks of a file that the user may not read.
   const uint64_t unlisted = file.status.length - std::min(listed, file.status.length);
@@ -159,14 +171,15 @@ std::string TreeEncoding::Text() const {
   const auto because = [&](uint64_t bytes, const std::string& reason) {
     if (bytes > 0) text += "  " + AmountText(bytes) + " " + reason + "\n";
   };
-  because(report.waiting_bytes, "waiting to be encoded, which takes enough blocks for a full stripe");
+  because(report.waiting_bytes,
+          report.obstacle.empty() ? "waiting to be encoded, or for enough blocks to fill a stripe" : "waiting to be encoded");
   because(young_bytes_, "in files that are open or younger than " + AgeText(rules_.min_age) + " (ec.min_age)");
   because(small_bytes_, "in blocks of up to " + AmountText(rules_.packed_block_bytes) + " (dfs.packed_block_bytes)");
   because(many_replicas_bytes_, "in files whose replicas survive more failures than a stripe; see `tusk dfs -setrep`");
   because(no_policy_bytes_, "without a policy that encodes");
   if (hidden_bytes_ > 0) text += FigureLine("Unknown", AmountText(hidden_bytes_) + " in files that you may not read");
   text += FigureLine("Saved", SavedText(report));
-  if (failures_survived_) text += FigureLine("Safety", DamageText(*failures_survived_));
+  text += SafetyLine(encoded_margin_, replicated_margin_);
   return report.obstacle.empty() ? text : text + FigureLine("Obstacle", report.obstacle);
 }
 
@@ -178,7 +191,8 @@ void TreeEncoding::AddToJson(JsonWriter& json) const {
   json.Add("unencoded_bytes", UnencodedBytes(), "waiting_bytes", report.waiting_bytes, "young_bytes", young_bytes_);
   json.Add("small_block_bytes", small_bytes_, "many_replicas_bytes", many_replicas_bytes_, "no_policy_bytes", no_policy_bytes_);
   json.Add("unknown_bytes", hidden_bytes_);
-  json.Add("failures_survived", [&] { failures_survived_ ? json.Value(*failures_survived_) : json.Value(kJsonNull); });
+  const std::optional<int> survived = LowerMargin(encoded_margin_, replicated_margin_);
+  json.Add("failures_survived", [&] { survived ? json.Value(*survived) : json.Value(kJsonNull); });
   json.Add("obstacle", report.obstacle);
 }
 

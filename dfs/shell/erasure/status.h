@@ -70,8 +70,8 @@ class TreeEncoding {
   std::map<ErasureCode, uint64_t> encoded_bytes_;
   std::set<ErasureCode> policies_;
   uint64_t no_policy_bytes_ = 0, many_replicas_bytes_ = 0, small_bytes_ = 0, young_bytes_ = 0, hidden_bytes_ = 0;
-  // The lowest of any block, whether it is encoded or not.
-  std::optional<int> failures_survived_;
+  // The fewest further failures that any block of the kind survives.
+  std::optional<int> encoded_margin_, replicated_margin_;
 };
 
 }  // namespace tusk::dfs::shell

@@ -89,8 +89,8 @@ void RunCount(Shell& shell, const Arguments& arguments) {
       shell.out << Column(SizeText(summary->directories, human), 12) << Column(SizeText(summary->files, human), 12)
                 << Column(SizeText(summary->length, human), 18);
     }
-    const char* const otherwise = file.is_directory && policy->directory.empty() ? "EC:" : "Replicated";
-    if (erasure) shell.out << Column(policy->code.encodes() ? "EC:" + Name(policy->code) : otherwise, 20);
+    if (erasure)
+      shell.out << Column((file.is_directory || policy->code.encodes() ? "EC:" : "") + ListedPolicy(file, *policy), 20);
     shell.out << shell.Shown(file.path) << '\n';
   }
 }

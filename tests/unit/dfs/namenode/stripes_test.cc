@@ -242,6 +242,16 @@ TEST_F(StripesTest, AnOutdatedReplicaDoesNotKeepTheLastFreeNodeFromRebuilding) {
   EXPECT_EQ(Holders("/cold/a"), std::vector{free.at(0)});
 }
 
+TEST_F(StripesTest, TheWholeBacklogIsCountedWhileTheEncoderIsBehind) {
+  commits = false;
+  for (int i = 0; i < 2000; ++i) Write("/cold/f" + std::to_string(i), 1000);
+  ASSERT_TRUE(SetPolicy("/cold", "RS-3-2").ok());
+  EXPECT_TRUE(Report().is_counting);
+  Run(5s);
+  EXPECT_FALSE(Report().is_counting);
+  EXPECT_EQ(Report().waiting_bytes, 2000U * 1000 + 3003);
+}
+
 TEST_F(StripesTest, TheSurvivorsOfALostStripeGetReplicasAndOnlyTheLostBlocksAreMissing) {
   Encode();
   for (const size_t member : {0, 3, 4})

@@ -128,6 +128,7 @@ TEST_F(ErasureShell, TheVerbsOfHdfsAnswerInItsWords) {
   EXPECT_EQ(EcSays({"-setPolicy", "-path", "/cold/hot", "-replicate"}), "Set replication erasure coding policy on /cold/hot\n");
   EXPECT_EQ(EcSays({"-unsetPolicy", "-path", "/cold"}), "Unset erasure coding policy from /cold\n");
   EXPECT_EQ(EcSays({"-enablePolicy", "-policy", "RS-3-2-1024k"}), "Erasure coding policy RS-3-2-1024k is enabled\n");
+  EXPECT_THAT(EcSays({"-help", "setPolicy"}), HasSubstr("-setPolicy -path PATH"));
   EXPECT_THAT(EcSays({"-listPolicies"}),
               HasSubstr("numDataUnits=6, numParityUnits=3]], CellSize=1048576, Id=1], State=ENABLED\n"));
   EXPECT_EQ(EcSays({"-verifyClusterSetup", "-policy", "RS-3-2"}), "The cluster setup can support EC policies: RS-3-2-1024k\n");
@@ -165,13 +166,13 @@ TEST_F(ErasureShell, TheStatusOfATreeSaysWhyBytesAreStillReplicated) {
             "Stripes:           1, 1 degraded\n"
             "Encoded:           3 KB\n"
             "Still replicated:  1.98 KB\n"
-            "  1 KB waiting to be encoded, which takes enough blocks for a full stripe\n"
+            "  1 KB waiting to be encoded\n"
             "  400 B in files that are open or younger than 2d (ec.min_age)\n"
             "  100 B in blocks of up to 100 B (dfs.packed_block_bytes)\n"
             "  200 B in files whose replicas survive more failures than a stripe; see `tusk dfs -setrep`\n"
             "  300 B without a policy that encodes\n"
             "Saved:             4 KB (1.67 stored bytes for each byte instead of 3.00)\n"
-            "Safety:            the encoded data survives 1 more failure\n"
+            "Safety:            the encoded data survives 1 more failure; the replicated data survives 2 more failures\n"
             "Obstacle:          RS-3-2 needs 6 DataNodes in service, and the cluster has 2; add DataNodes\n");
   EXPECT_THAT(EcSays({"status", "/cold/file", "--json"}),
               HasSubstr("\"degraded\":1,\"lost\":0,\"margin\":1,\"unencoded_bytes\":0,"));
@@ -192,10 +193,11 @@ TEST_F(ErasureShell, TheClustersFiguresAppearInTheReportOnlyWithStripes) {
 TEST_F(ErasureShell, ListingsShowThePolicy) {
   ASSERT_TRUE(fs_->SetErasurePolicy("/cold", kSmallCode).ok());
   ASSERT_TRUE(fs_->SetErasurePolicy("/cold/hot", kReplicated).ok());
-  EXPECT_THAT(DfsSays({"-ls", "-e", "/cold"}), HasSubstr("supergroup RS-3-2           3072 "));
-  EXPECT_THAT(out_.str(), HasSubstr("supergroup Replicated          0 "));
+  EXPECT_THAT(DfsSays({"-ls", "-e", "/cold"}), HasSubstr("supergroup RS-3-2-1024k       3072 "));
+  EXPECT_THAT(out_.str(), HasSubstr("supergroup replication           0 "));
   EXPECT_THAT(DfsSays({"-ls", "-e", "--json", "/cold/file"}), HasSubstr("\"ec\":\"RS-3-2\""));
-  EXPECT_THAT(DfsSays({"-count", "-e", "/cold"}), HasSubstr(" EC:RS-3-2 /cold\n"));
+  EXPECT_THAT(DfsSays({"-count", "-e", "/cold"}), HasSubstr(" EC:RS-3-2-1024k /cold\n"));
+  EXPECT_THAT(DfsSays({"-count", "-e", "/cold/hot"}), HasSubstr(" EC:replication /cold/hot\n"));
 }
 
 TEST_F(ErasureShell, SetrepDoesNotWaitForBlocksThatStayEncoded) {
