@@ -13,8 +13,8 @@
 namespace tusk::dfs::datanode {
 namespace {
 
-// The slices of all sources together stay in the processor's cache, from the socket through their checksums to the decoder.
-constexpr uint64_t kSliceBytes = 128 << 10;
+// Smaller slices wake the senders too often. The slices of all sources together still fit into the processor's last cache.
+constexpr uint64_t kSliceBytes = 512 << 10;
 
 }  // namespace
 
