@@ -146,7 +146,8 @@ Status RebuildMember(PipelineContext& context, const StripeLayout& layout, size_
                      const CopyRate& rate) {
   const StripeLayout::Member& wanted = layout.members[member];
   const Block& block = wanted.block;
-  if (context.store.StateOf(block.id) == ReplicaState::kFinalized) {
+  const bool replaces = context.store.StateOf(block.id) == ReplicaState::kFinalized;
+  if (replaces) {
     if (ClearIfIntact(context, wanted)) return OkStatus();
     ReplicaReader trial = OpenDecoded(context, layout, member, block.length, rate);
     TUSK_TRY(CheckMember(context, trial, wanted));
@@ -165,6 +166,8 @@ Status RebuildMember(PipelineContext& context, const StripeLayout& layout, size_
     return written;
   }
   context.metrics.rebuilt_blocks.Increment();
+  // A NameNode that was away learns of a repair later, but of a new replica only through a report, which withdraws no damage.
+  if (replaces && !ClearIfIntact(context, wanted)) return Unavailable(BlockName(block) + " cannot be read after it was rebuilt");
   return OkStatus();
 }
 

@@ -37,6 +37,11 @@ std::vector<uint16_t> AllBuckets() {
   return all;
 }
 
+bool IsDamagedMember(const BlockTable& table, BlockId id) {
+  const BlockEntry* entry = table.Find(id);
+  return entry != nullptr && entry->role != StripeRole::kNone && table.corrupt.contains(id);
+}
+
 }  // namespace
 
 Result<ReportRequest> BlockManager::Register(const DataNodeInfo& info, uint64_t instance, std::span<const uint64_t> digest,
@@ -230,9 +235,13 @@ void BlockManager::Events(DataNodeId id, const std::vector<BlockEvent>& events) 
   const auto index = nodes_.Find(id);
   if (!index) return;
   table_.Trim();
+  bool repairs_member = false;
   for (const BlockEvent& event : events) {
     switch (event.kind) {
-      case BlockEventKind::kReceived: AddReplica(*index, event.block, true); break;
+      case BlockEventKind::kReceived:
+        repairs_member = repairs_member || IsDamagedMember(table_, event.block.id);
+        AddReplica(*index, event.block, true);
+        break;
       case BlockEventKind::kDeleted:
         if (!nodes_[*index].deletions.contains(event.block.id)) nodes_[*index].may_have_unknown_failed_folder = true;
         orders.EndDeletion(*index, event.block.id);
@@ -243,6 +252,8 @@ void BlockManager::Events(DataNodeId id, const std::vector<BlockEvent>& events) 
     }
   }
   store_.SoftDone();
+  // No report withdraws a mark of damage, so after a crash the member's only replica would count as damaged again.
+  if (repairs_member) store_.Flush();
 }
 
 // A reader's word.

@@ -67,7 +67,10 @@ Status DiskAudit::AskNameNode(dfs::FileSystem& fs, dfs::Admin& admin) {
       uses_[located.block.id].push_back({path, located});
       if (located.stripe.id == 0 || stripes_.contains(located.stripe.id)) continue;
       TUSK_ASSIGN(dfs::BlockReport stripe, admin.FindBlock(located.block.id));
-      if (stripe.stripe != located.stripe) return Internal("the stripe of " + NameOfBlock(located.block.id) + " keeps changing");
+      if (stripe.stripe != located.stripe) {
+        return Internal("the stripe of " + NameOfBlock(located.block.id) + " keeps changing: its margin is " +
+                        std::to_string(located.stripe.margin) + ", and then " + std::to_string(stripe.stripe.margin));
+      }
       for (const dfs::BlockReport::Member& member : stripe.members) {
         if (!members_.insert(member.block.id).second) return Internal(NameOfBlock(member.block.id) + " is in two stripes");
       }
