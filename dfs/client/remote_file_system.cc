@@ -564,7 +564,8 @@ Result<FileChecksum> RemoteFileSystem::Checksum(const std::string& path, Checksu
     TUSK_TRY(LearnFileLength(*context_, path, &file));
     if (!file.blocks.empty() && file.blocks.back().block.length == 0) file.blocks.pop_back();
     Result<FileChecksum> checksum = ComputeChecksum(*context_, file, kind);
-    if (checksum.status().code() != Code::kUnavailable || attempt == kReplicaPauses.size()) return checksum;
+    const bool may_have_moved = checksum.status().code() == Code::kUnavailable || checksum.status().code() == Code::kNotFound;
+    if (!may_have_moved || attempt == kReplicaPauses.size()) return checksum;
     std::this_thread::sleep_for(kReplicaPauses[attempt]);
   }
 }
