@@ -214,15 +214,22 @@ void GrpcCall::Send(const google::protobuf::MessageLite& message) {
 
 void GrpcCall::TakeOutput(size_t bytes, std::string* out) {
   out->append(output_, sent_, bytes);
+  size_t end_of_message = sent_ + rest_of_message_;
   sent_ += bytes;
+  while (end_of_message < sent_)
+    end_of_message += kMessagePrefixBytes + BigEndian32(std::string_view(output_).substr(end_of_message + 1));
+  rest_of_message_ = end_of_message - sent_;
   if (unsent() > 0) {
     last_sent_ = session_.Now();
     return;
   }
-  sent_ = 0;
-  std::string().swap(output_);
-  reply_bytes_.Resize(0);
+  CutOutput(0);
   changed_.NotifyAll();
+}
+
+void GrpcCall::CutOutput(size_t kept_bytes) {
+  output_.substr(std::exchange(sent_, 0), kept_bytes).swap(output_);
+  reply_bytes_.Resize(output_.size());
 }
 
 Task<Status> GrpcCall::AwaitRoom() {

@@ -60,6 +60,8 @@ class GrpcCall {
   void BeginMessage(size_t length);
   size_t unsent() const { return output_.size() - sent_; }
   void TakeOutput(size_t bytes, std::string* out);
+  // Drops all but the first bytes of what is unsent.
+  void CutOutput(size_t kept_bytes);
   void Cancel();
 
   GrpcSession& session_;
@@ -78,8 +80,9 @@ class GrpcCall {
   bool has_all_input_ = false, stops_reading_ = false;
 
   std::string output_;
-  size_t sent_ = 0;
-  bool has_sent_headers_ = false, has_sent_status_ = false;
+  // The second is what remains of a message that is partly sent.
+  size_t sent_ = 0, rest_of_message_ = 0;
+  bool has_sent_headers_ = false, has_ended_ = false;
   std::optional<grpc::Status> status_;
   CallResources::Reservation request_bytes_, reply_bytes_;
 };

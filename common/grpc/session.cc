@@ -14,6 +14,9 @@ namespace {
 constexpr uint32_t kStreamWindow = 128 << 10, kWideStreamWindow = 4 << 20, kConnectionWindow = 16 << 20,
                    kMaxHeaderBytes = 32 << 10;
 constexpr size_t kFrameHeaderBytes = 9, kMaxQueuedFrames = 20'000, kMaxStatusDetailBytes = 3000;
+// A call that has ended early keeps so much of its last message, for so many stall timeouts.
+constexpr size_t kMaxKeptReplyBytes = 2 << 20;
+constexpr int kKeptStallTimeouts = 10;
 
 using HeaderList = boost::container::static_vector<nghttp2_nv, 6>;
 
@@ -95,7 +98,7 @@ struct GrpcSession::Callbacks {
   static ssize_t MeasureData(nghttp2_session* http2, int32_t stream, uint8_t*, size_t room, uint32_t* flags, nghttp2_data_source*,
                              void*) {
     const GrpcCall* const call = CallOf(http2, stream);
-    if (call == nullptr || call->has_sent_status_ || call->unsent() == 0) return NGHTTP2_ERR_DEFERRED;
+    if (call == nullptr || call->has_ended_ || call->unsent() == 0) return NGHTTP2_ERR_DEFERRED;
     *flags |= NGHTTP2_DATA_FLAG_NO_COPY;
     if (call->status_ && call->unsent() <= room) *flags |= NGHTTP2_DATA_FLAG_EOF | NGHTTP2_DATA_FLAG_NO_END_STREAM;
     return static_cast<ssize_t>(std::min(room, call->unsent()));
@@ -230,8 +233,27 @@ void GrpcSession::ResumeOutput(GrpcCall& call) {
   link_.wake();
 }
 
+// A reset cannot carry a status. Google's clients repeat a read after INTERNAL_ERROR. After REFUSED_STREAM, gRPC would also repeat
+// a write that has taken effect.
+void GrpcSession::EndEarly(GrpcCall& call, grpc::Status status) {
+  if (call.rest_of_message_ > kMaxKeptReplyBytes) return Reset(call, NGHTTP2_INTERNAL_ERROR);
+  if (!call.status_ || call.unsent() > call.rest_of_message_) call.status_ = std::move(status);
+  call.CutOutput(call.rest_of_message_);
+  call.Cancel();
+  if (call.unsent() == 0) SendStatus(call, *call.status_);
+}
+
+void GrpcSession::Reset(GrpcCall& call, uint32_t http2_error) {
+  call.has_ended_ = true;
+  nghttp2_submit_rst_stream(http2_, NGHTTP2_FLAG_NONE, call.stream_, http2_error);
+  call.CutOutput(0);
+  call.Cancel();
+  link_.wake();
+}
+
 void GrpcSession::SendStatus(GrpcCall& call, const grpc::Status& status) {
-  if (std::exchange(call.has_sent_status_, true)) return;
+  if (std::exchange(call.has_ended_, true)) return;
+  CHECK_EQ(call.unsent(), 0U);
   const std::string code = std::to_string(status.error_code()), message = EncodeGrpcMessage(status.error_message());
   const std::string details =
       status.ok() || status.error_details().size() > kMaxStatusDetailBytes ? "" : text::ToBase64(status.error_details());
@@ -246,19 +268,25 @@ void GrpcSession::SendStatus(GrpcCall& call, const grpc::Status& status) {
   } else {
     nghttp2_submit_response(http2_, call.stream_, headers.data(), headers.size(), nullptr);
   }
-  std::string().swap(call.output_);
-  call.sent_ = 0;
-  call.reply_bytes_.Resize(0);
   call.Cancel();
   if (out_ == nullptr) link_.wake();
 }
 
+void GrpcSession::CheckTimeouts(GrpcCall& call, TimePoint now) {
+  if (call.has_ended_) return;
+  const Duration paused = call.unsent() > 0 ? now - call.last_sent_ : Duration::zero();
+  if (now >= call.deadline_) {
+    call.rest_of_message_ > 0 ? Reset(call, NGHTTP2_CANCEL) : EndEarly(call, {grpc::DEADLINE_EXCEEDED, "Deadline Exceeded"});
+  } else if (call.is_cancelled_) {
+    if (paused / kKeptStallTimeouts >= options_.stall_timeout) Reset(call, NGHTTP2_INTERNAL_ERROR);
+  } else if (call.unsent() > 0 && paused >= options_.stall_timeout) {
+    EndEarly(call, options_.on_stall());
+  }
+}
+
 void GrpcSession::Tick(TimePoint now) {
   if (!has_greeted_ && now - opened_ > std::chrono::minutes(2)) Close();
-  for (const auto& [stream, call] : calls_) {
-    if (now >= call->deadline_) SendStatus(*call, {grpc::DEADLINE_EXCEEDED, "Deadline Exceeded"});
-    if (call->unsent() > 0 && now - call->last_sent_ >= options_.stall_timeout) SendStatus(*call, options_.on_stall());
-  }
+  for (const auto& [stream, call] : calls_) CheckTimeouts(*call, now);
 }
 
 void GrpcSession::Drain() {

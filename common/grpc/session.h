@@ -1,6 +1,7 @@
 // gRPC's side of a connection. nghttp2 does all of HTTP/2: frames, header compression, flow control and pings.
 //
 // gRPC's own server is not used, because an empty call costs it more than a whole read costs here. Clients do use its library.
+// Invariants: a stream has whole messages and then a status, or else it is reset.
 // Thread: the connection's loop.
 #pragma once
 
@@ -54,8 +55,12 @@ class GrpcSession final : public Protocol, public std::enable_shared_from_this<G
 
   static Task<void> Serve(std::shared_ptr<GrpcSession> session, std::shared_ptr<GrpcCall> call);
   void Start(std::shared_ptr<GrpcCall> call);
-  // Ends the stream without the replies that have not been sent.
+  // Cancels the handler, and drops the replies that have not begun to leave. The status follows the one that has.
+  void EndEarly(GrpcCall& call, grpc::Status status);
+  // Ends a stream that has nothing left to send.
   void SendStatus(GrpcCall& call, const grpc::Status& status);
+  void Reset(GrpcCall& call, uint32_t http2_error);
+  void CheckTimeouts(GrpcCall& call, TimePoint now);
 
   const Link link_;
   const GrpcOptions& options_;
