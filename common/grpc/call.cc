@@ -12,6 +12,8 @@ namespace {
 
 // A flag for compression, and the length.
 constexpr size_t kMessagePrefixBytes = 5;
+// What a call needs besides its request.
+constexpr size_t kBytesOfGrpcCall = 4 << 10;
 
 Status CallCancelled() { return Cancelled("the client has ended the call"); }
 Status TruncatedMessage() { return Internal("the request ends within a message"); }
@@ -54,10 +56,12 @@ GrpcCall::GrpcCall(GrpcSession& session, int32_t stream)
     : session_(session),
       stream_(stream),
       changed_(link().loop),
-      request_bytes_(link().resources),
-      reply_bytes_(link().resources) {}
+      request_bytes_(link().account, Reservation::Use::kRequest),
+      reply_bytes_(link().account, Reservation::Use::kReply) {}
 
 const Link& GrpcCall::link() const { return session_.link(); }
+
+ReadQueue& GrpcCall::reads() { return session_.reads_; }
 
 std::string_view GrpcCall::Header(std::string_view name) const {
   for (ByteReader in(headers_.view()); !in.AtEnd();) {
@@ -80,6 +84,7 @@ void GrpcCall::StopReading() {
 }
 
 void GrpcCall::Receive(std::string_view bytes) {
+  if (discards_input_ || is_cancelled_) return;
   const size_t direct = body_ == nullptr ? 0 : std::min(bytes.size(), missing_bytes_);
   if (direct > 0) {
     body_->append(bytes.substr(0, direct));
@@ -103,6 +108,13 @@ Task<Status> GrpcCall::AwaitInput(Duration patience) {
   if (stops_reading_) co_return Unavailable("the server is stopping; connect again");
   const bool has_changed = co_await changed_.WaitUntil(Clock::System().Now() + patience);
   co_return has_changed ? OkStatus() : DeadlineExceeded("the client has not sent its request in time");
+}
+
+// Meanwhile the client can fill the stream's window, so the number of waiting calls needs a limit too.
+Task<Status> GrpcCall::AwaitAdmission(size_t bytes) {
+  Reservation window_bytes(link().account, Reservation::Use::kStaging);
+  if (!window_bytes.TryResize(std::min<size_t>(bytes, GrpcSession::kStreamWindow))) co_return NoRoomForRequest(bytes);
+  co_return co_await AwaitMemory(&request_bytes_, bytes);
 }
 
 Task<Status> GrpcCall::ReadBody(std::string* message, size_t length) {
@@ -136,8 +148,8 @@ Task<Status> GrpcCall::Decompress(std::string* message) {
   Status decoded;
   for (const size_t ratio : std::array{kUsualRatio, kMaxRatioOfDeflate}) {
     max_bytes = std::min(session_.options().max_request_bytes, message->size() * ratio);
-    CallResources::Reservation plain_bytes(link().resources);
-    TUSK_CO_TRY(co_await plain_bytes.Admit(max_bytes));
+    Reservation plain_bytes(link().account, Reservation::Use::kStaging);
+    TUSK_CO_TRY(co_await AwaitMemory(&plain_bytes, max_bytes));
     if (max_bytes <= kMaxBytesOnLoop) {
       decoded = decode();
     } else {
@@ -165,8 +177,8 @@ Task<Result<bool>> GrpcCall::Read(std::string* message, Duration patience) {
   if (length > limit)
     co_return ResourceExhausted("Received message larger than max (" + std::to_string(length) + " vs. " + std::to_string(limit) +
                                 ")");
-  if (!request_bytes_.TryAdmit(length)) {
-    TUSK_CO_TRY(co_await request_bytes_.Admit(length));
+  if (!request_bytes_.TryResize(kBytesOfGrpcCall + length)) {
+    TUSK_CO_TRY(co_await AwaitAdmission(kBytesOfGrpcCall + length));
   }
   message->assign(TakeInput(length));
   if (message->size() < length) {
@@ -183,6 +195,9 @@ Task<Status> GrpcCall::ReadRequest(google::protobuf::MessageLite* request) {
   std::string bytes;
   TUSK_CO_ASSIGN(const bool has_request, co_await Read(&bytes, session_.options().stall_timeout));
   if (!has_request) co_return Internal("the call has no request");
+  discards_input_ = true;
+  std::string().swap(input_);
+  taken_ = 0;
   const auto parse = [&] {
     return request->ParseFromString(bytes) ? OkStatus() : Internal("the request is no " + request->GetTypeName());
   };
@@ -190,26 +205,27 @@ Task<Status> GrpcCall::ReadRequest(google::protobuf::MessageLite* request) {
   co_return co_await link().resources.RunBlocking(parse);
 }
 
-void GrpcCall::BeginMessage(size_t length) {
+bool GrpcCall::BeginMessage(size_t length) {
+  if (is_cancelled_) return false;
   if (unsent() == 0) last_sent_ = session_.Now();
   if (sent_ > output_.size() / 2) output_.erase(0, std::exchange(sent_, 0));
+  if (!reply_bytes_.TryResize(output_.size() + kMessagePrefixBytes + length)) {
+    session_.EndEarly(*this, ToGrpc(NoRoomForReply()));
+    return false;
+  }
   output_.reserve(output_.size() + kMessagePrefixBytes + length);
   output_ += '\0';
   AppendBigEndian32(static_cast<uint32_t>(length), &output_);
-  reply_bytes_.Resize(output_.size() + length);
   session_.ResumeOutput(*this);
+  return true;
 }
 
 void GrpcCall::Send(std::string_view message) {
-  if (is_cancelled_) return;
-  BeginMessage(message.size());
-  output_.append(message);
+  if (BeginMessage(message.size())) output_.append(message);
 }
 
 void GrpcCall::Send(const google::protobuf::MessageLite& message) {
-  if (is_cancelled_) return;
-  BeginMessage(message.ByteSizeLong());
-  message.AppendToString(&output_);
+  if (BeginMessage(message.ByteSizeLong())) message.AppendToString(&output_);
 }
 
 void GrpcCall::TakeOutput(size_t bytes, std::string* out) {

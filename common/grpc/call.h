@@ -15,6 +15,7 @@
 #include "common/base/result.h"
 #include "common/runtime/wakeup.h"
 #include "common/serve/protocol.h"
+#include "common/serve/read_queue.h"
 
 namespace tusk::serve {
 
@@ -33,6 +34,7 @@ class GrpcCall {
   // Whether the client has cancelled the call, has gone, or has passed its deadline.
   bool IsCancelled() const;
   const Link& link() const;
+  ReadQueue& reads();
 
   // Returns false after the last request. Errors: kDeadlineExceeded if none has begun within `patience`, after which the call
   // can go on. kUnavailable: the server stops.
@@ -42,6 +44,7 @@ class GrpcCall {
   // Makes Read fail instead of waiting, also if it waits now.
   void StopReading();
 
+  // If the client's share of memory has no room for the message, the call is cancelled and ends with UNAVAILABLE.
   void Send(std::string_view message);
   void Send(const google::protobuf::MessageLite& message);
   // Returns when the connection has taken nearly all replies. Errors: kCancelled.
@@ -55,9 +58,10 @@ class GrpcCall {
   void Receive(std::string_view bytes);
   std::string_view TakeInput(size_t max_bytes);
   Task<Status> AwaitInput(Duration patience);
+  Task<Status> AwaitAdmission(size_t bytes);
   Task<Status> ReadBody(std::string* message, size_t length);
   Task<Status> Decompress(std::string* message);
-  void BeginMessage(size_t length);
+  bool BeginMessage(size_t length);
   size_t unsent() const { return output_.size() - sent_; }
   void TakeOutput(size_t bytes, std::string* out);
   // Drops all but the first bytes of what is unsent.
@@ -77,14 +81,14 @@ class GrpcCall {
   // While a request is incomplete, its bytes go here directly.
   std::string* body_ = nullptr;
   size_t missing_bytes_ = 0;
-  bool has_all_input_ = false, stops_reading_ = false;
+  bool has_all_input_ = false, stops_reading_ = false, discards_input_ = false;
 
   std::string output_;
   // The second is what remains of a message that is partly sent.
   size_t sent_ = 0, rest_of_message_ = 0;
   bool has_sent_headers_ = false, has_ended_ = false;
   std::optional<grpc::Status> status_;
-  CallResources::Reservation request_bytes_, reply_bytes_;
+  Reservation request_bytes_, reply_bytes_;
 };
 
 }  // namespace tusk::serve

@@ -11,8 +11,7 @@
 namespace tusk::serve {
 namespace {
 
-constexpr uint32_t kStreamWindow = 128 << 10, kWideStreamWindow = 4 << 20, kConnectionWindow = 16 << 20,
-                   kMaxHeaderBytes = 32 << 10;
+constexpr uint32_t kWideStreamWindow = 4 << 20, kConnectionWindow = 16 << 20, kMaxHeaderBytes = 32 << 10;
 constexpr size_t kFrameHeaderBytes = 9, kMaxQueuedFrames = 20'000, kMaxStatusDetailBytes = 3000;
 // A call that has ended early keeps so much of its last message, for so many stall timeouts.
 constexpr size_t kMaxKeptReplyBytes = 2 << 20;

@@ -46,6 +46,8 @@ class GrpcSession final : public Protocol, public std::enable_shared_from_this<G
   friend class GrpcCall;
   struct Callbacks;
 
+  static constexpr uint32_t kStreamWindow = 128 << 10;
+
   const Link& link() const { return link_; }
   const GrpcOptions& options() const { return options_; }
   TimePoint Now() const { return options_.clock->Now(); }
@@ -64,6 +66,7 @@ class GrpcSession final : public Protocol, public std::enable_shared_from_this<G
 
   const Link link_;
   const GrpcOptions& options_;
+  ReadQueue reads_{link_};
   const TimePoint opened_ = Now();
   nghttp2_session* http2_ = nullptr;
   std::unordered_map<int32_t, std::shared_ptr<GrpcCall>> calls_;

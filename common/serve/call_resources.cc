@@ -23,31 +23,24 @@ Task<void> Yield() {
   return AwaitCallback([](const std::function<void()>& resume) { resume(); });
 }
 
-void CallResources::Reservation::Resize(size_t bytes) {
-  if (bytes != bytes_) resources_.reserved_bytes_ += bytes - bytes_;
-  bytes_ = bytes;
+Task<Status> AwaitMemory(Reservation* reservation, size_t bytes) {
+  for (std::chrono::milliseconds waited{0}; !reservation->TryResize(bytes); waited += kMemoryPause) {
+    if (waited >= kMemoryPatience) co_return NoRoomForRequest(bytes);
+    TUSK_CO_TRY(co_await SleepFor(kMemoryPause));
+  }
+  co_return OkStatus();
 }
 
-bool CallResources::Reservation::TryAdmit(size_t bytes) {
-  constexpr size_t kSmallBytes = 64 << 10, kBytesOfCall = 4 << 10;
-  const size_t limit = resources_.max_bytes_ + (bytes <= kSmallBytes ? resources_.max_bytes_ / 4 : 0);
-  Resize(0);
-  for (size_t reserved = resources_.reserved_bytes_; reserved + bytes + kBytesOfCall <= limit;) {
-    if (!resources_.reserved_bytes_.compare_exchange_weak(reserved, reserved + bytes + kBytesOfCall)) continue;
-    bytes_ = bytes + kBytesOfCall;
-    return true;
-  }
-  return false;
+Status NoRoomForRequest(size_t bytes) {
+  return ResourceExhausted("there is no room for " + FormatBytes(bytes) +
+                           " more in the memory for calls of this connection, its address or the server; make fewer calls at a "
+                           "time, or try again later");
 }
 
-Task<Status> CallResources::Reservation::Admit(size_t bytes) {
-  constexpr std::chrono::milliseconds kPause{20}, kPatience{10'000};
-  for (std::chrono::milliseconds waited{0}; waited < kPatience; waited += kPause) {
-    if (TryAdmit(bytes)) co_return OkStatus();
-    TUSK_CO_TRY(co_await SleepFor(kPause));
-  }
-  co_return ResourceExhausted("the server holds " + FormatBytes(resources_.reserved_bytes_) +
-                              " of requests and replies, and has no room for this one; try again later");
+Status NoRoomForReply() {
+  return Unavailable(
+      "there is no room for the reply in the memory for calls of this connection, its address or the server; a write may have "
+      "taken effect; make fewer calls at a time, and read their replies");
 }
 
 CallResources::~CallResources() {

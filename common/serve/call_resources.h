@@ -12,6 +12,7 @@
 
 #include "common/base/status.h"
 #include "common/runtime/task.h"
+#include "common/serve/memory_budget.h"
 
 namespace tusk::serve {
 
@@ -20,28 +21,17 @@ Task<void> AwaitCallback(std::function<void(std::function<void()>)> start);
 // Lets the other calls of the loop run.
 Task<void> Yield();
 
+// So long does a request wait for memory, and so often does it try.
+inline constexpr std::chrono::milliseconds kMemoryPatience{10'000}, kMemoryPause{20};
+// Waits until the reservation has this size. Errors: NoRoomForRequest.
+Task<Status> AwaitMemory(Reservation* reservation, size_t bytes);
+Status NoRoomForRequest(size_t bytes);
+// The error that replaces a reply. Clients repeat a call after it only if that is safe.
+Status NoRoomForReply();
+
 class CallResources {
  public:
-  // The part of the budget that one buffer uses.
-  class Reservation {
-   public:
-    explicit Reservation(CallResources& resources) : resources_(resources) {}
-    ~Reservation() { Resize(0); }
-    Reservation(const Reservation&) = delete;
-
-    // For bytes that exist already. It may exceed the budget.
-    void Resize(size_t bytes);
-    // For a request that has not been read yet. Small ones may use a quarter more, so that large ones cannot hold them up.
-    bool TryAdmit(size_t bytes);
-    // Errors: kResourceExhausted after some seconds without room.
-    Task<Status> Admit(size_t bytes);
-
-   private:
-    CallResources& resources_;
-    size_t bytes_ = 0;
-  };
-
-  CallResources(size_t max_bytes, size_t max_threads) : max_bytes_(max_bytes), max_threads_(max_threads) {}
+  CallResources(size_t max_bytes, size_t max_threads) : memory_(max_bytes), max_threads_(max_threads) {}
   ~CallResources();
 
   // A job never waits for a thread, because it may be the answer that the other threads wait for. Threads are created as needed,
@@ -49,7 +39,7 @@ class CallResources {
   Task<Status> RunBlocking(std::function<Status()> job);
   void Spawn(asio::io_context& loop, Task<void> task);
   size_t running_tasks() const { return tasks_; }
-  size_t reserved_bytes() const { return reserved_bytes_; }
+  MemoryBudget& memory() { return memory_; }
 
  private:
   struct IdleThread {
@@ -60,8 +50,9 @@ class CallResources {
   bool StartJob(std::function<void()> job);
   void RunJobs(std::function<void()> job);
 
-  const size_t max_bytes_, max_threads_;
-  std::atomic<size_t> reserved_bytes_ = 0, tasks_ = 0;
+  MemoryBudget memory_;
+  const size_t max_threads_;
+  std::atomic<size_t> tasks_ = 0;
   std::mutex mutex_;
   std::condition_variable thread_ended_;
   // The one that has worked last is used first, so that the others can end.

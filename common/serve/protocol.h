@@ -18,6 +18,7 @@ struct Link {
   std::string peer_address;
   // Says that there is output, or that WantsInput or IsFinished has changed. It calls nothing before it returns.
   std::function<void()> wake;
+  std::shared_ptr<MemoryBudget::Account> account = resources.memory().OpenAccount(peer_address);
 };
 
 class Protocol {

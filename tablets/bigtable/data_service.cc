@@ -140,13 +140,16 @@ Task<Status> DataService::ReadRows(serve::GrpcCall* call, bt::ReadRowsRequest* r
       TUSK_CO_TRY(co_await call->AwaitRoom());
       TUSK_CO_TRY(co_await TableOf(call, request->table_name(), Permission::kRead));
     }
+    serve::ReadQueue::Turn turn(call->reads());
+    TUSK_CO_TRY(co_await turn.Await(WhenCancelled(call)));
     // Scans whose clients read slowly must leave room for small calls.
     constexpr size_t kUsualPageBytes = 1 << 20;
-    serve::CallResources::Reservation page_bytes(call->link().resources);
+    serve::Reservation page_bytes(call->link().account, serve::Reservation::Use::kRequest);
     if (!is_of_one_row) {
-      TUSK_CO_TRY(co_await page_bytes.Admit(kUsualPageBytes));
+      TUSK_CO_TRY(co_await serve::AwaitMemory(&page_bytes, kUsualPageBytes));
     }
     TUSK_CO_ASSIGN(const wire::RowPage page, co_await router_.ReadPage(table.get(), &scan, WhenCancelled(call)));
+    turn.set_reply_bytes(page.rows().size());
     TUSK_CO_TRY(SendPage(page, call));
   }
   co_return OkStatus();

@@ -42,7 +42,8 @@ namespace {
 // A call has a thread while it waits for a table file, the catalog or another server.
 constexpr size_t kMaxCallThreads = 2000;
 // The memory for requests that are being handled, and for replies that are not yet sent.
-constexpr size_t kMaxCallBytes = 1 << 30;
+// A connection's share holds a request of a quarter of it.
+constexpr size_t kMaxCallBytes = 4 * kMaxRequestBytes;
 
 // No thread can be created while another one runs exec, so calls would fail with RESOURCE_EXHAUSTED meanwhile. Clients retry a
 // broken connection instead.
@@ -169,7 +170,7 @@ class TabletDaemon {
   serve::GrpcMethods methods_;
   serve::GrpcOptions grpc_;
   hbase::RpcPort hbase_{*server_, router_, calls_};
-  hbase::ThriftServer thrift_{server_->router(), server_->admin()};
+  hbase::ThriftServer thrift_{server_->router(), server_->admin(), ports_.resources().memory()};
   http::HttpServer http_{{.name = "tablets"}};
   bool has_started_ = false;
 };

@@ -2,10 +2,13 @@
 
 #include <glog/logging.h>
 
+#include <thread>
+
 #include "common/base/random.h"
 #include "common/base/try.h"
 #include "common/net/idle_socket.h"
 #include "common/net/wire_security.h"
+#include "common/serve/call_resources.h"
 #include "tablets/hbase/calls.h"
 #include "tablets/protocol/settings.h"
 
@@ -20,9 +23,10 @@ constexpr std::chrono::seconds kMessagePatience{60};
 
 }  // namespace
 
-ThriftServer::ThriftServer(Router& router, TableAdmin& tables)
+ThriftServer::ThriftServer(Router& router, TableAdmin& tables, serve::MemoryBudget& memory)
     : router_(router),
       tables_(tables),
+      memory_(memory),
       connections_({"thrift", kMaxConnections + kSpareConnections, {.foreign = true}}, [this](net::Socket& socket) {
         const Status ended = Serve(socket, connections_.connections() <= kMaxConnections);
         if (ended.code() == Code::kUnavailable) return;
@@ -55,12 +59,30 @@ void ThriftServer::Stop() {
   connections_.Stop();
 }
 
+Status ThriftServer::AwaitMemory(serve::Reservation& reservation, size_t bytes) const {
+  for (std::chrono::milliseconds waited{0}; !reservation.TryResize(bytes); waited += serve::kMemoryPause) {
+    if (waited >= serve::kMemoryPatience || is_stopping_) return serve::NoRoomForRequest(bytes);
+    std::this_thread::sleep_for(serve::kMemoryPause);
+  }
+  return OkStatus();
+}
+
 Status ThriftServer::Serve(net::Socket& socket, bool has_room) {
   EnableKeepAlive(socket);
   TUSK_TRY(socket.SetTimeout(kMessagePatience));
   Session session{router_, tables_, [&] { return is_stopping_ || HasEvent(socket, POLLRDHUP, 0); },
                   OpenScanners(SecureRandom64())};
-  ThriftReader reader([&](std::span<std::byte> out) { return socket.ReadSome(out); });
+  const std::string peer = socket.PeerName();
+  const auto account = memory_.OpenAccount(peer.substr(0, peer.rfind(':')));
+  serve::Reservation request_bytes(account, serve::Reservation::Use::kRequest);
+  size_t received = 0;
+  // A message need not announce its size, so it is counted as it arrives. The reader discards what exceeds the limit.
+  ThriftReader reader([&](std::span<std::byte> out) -> Result<size_t> {
+    TUSK_ASSIGN(const size_t bytes, socket.ReadSome(out));
+    received = std::min(received + bytes, kMaxRequestBytes);
+    TUSK_TRY(AwaitMemory(request_bytes, received));
+    return bytes;
+  });
   const auto send = [&](const std::string& reply) { return socket.WriteFully(std::as_bytes(std::span(reply))); };
   for (;;) {
     if (has_room && !reader.has_more() && !HasEvent(socket, POLLIN, -1)) continue;
@@ -71,7 +93,17 @@ Status ThriftServer::Serve(net::Socket& socket, bool has_room) {
       TUSK_TRY(send(RefuseCall(call.header, full)));
       return full;
     }
-    TUSK_TRY(send(AnswerCall(session, std::move(call))));
+    const MessageHeader header = call.header;
+    const std::string reply = AnswerCall(session, std::move(call));
+    received = 0;
+    request_bytes.Resize(0);
+    serve::Reservation reply_bytes(account, serve::Reservation::Use::kReply);
+    if (!reply_bytes.TryResize(reply.size())) {
+      // The connection ends, because a scanner that has moved past the rows must not be used again.
+      TUSK_TRY(send(RefuseCall(header, serve::NoRoomForReply())));
+      return ResourceExhausted(serve::NoRoomForReply().message());
+    }
+    TUSK_TRY(send(reply));
   }
 }
 

@@ -7,6 +7,7 @@
 
 #include "common/config/config.h"
 #include "common/net/data_server.h"
+#include "common/serve/memory_budget.h"
 #include "tablets/server/router.h"
 #include "tablets/server/table_admin.h"
 
@@ -14,7 +15,7 @@ namespace tusk::tablets::hbase {
 
 class ThriftServer {
  public:
-  ThriftServer(Router& router, TableAdmin& tables);
+  ThriftServer(Router& router, TableAdmin& tables, serve::MemoryBudget& memory);
   ~ThriftServer() { Stop(); }
 
   // Listens where tablets.thrift_address says, if anywhere.
@@ -24,9 +25,11 @@ class ThriftServer {
 
  private:
   Status Serve(net::Socket& socket, bool has_room);
+  Status AwaitMemory(serve::Reservation& reservation, size_t bytes) const;
 
   Router& router_;
   TableAdmin& tables_;
+  serve::MemoryBudget& memory_;
   std::atomic<bool> is_stopping_ = false;
   net::DataServer connections_;
 };

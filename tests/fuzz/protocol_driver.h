@@ -39,7 +39,7 @@ inline std::string Converse(const std::function<std::shared_ptr<serve::Protocol>
   }
   const std::weak_ptr<serve::Protocol> left = std::exchange(protocol, nullptr);
   CHECK(left.expired());
-  CHECK_EQ(resources.reserved_bytes(), 0U);
+  CHECK_EQ(resources.memory().reserved_bytes(), 0U);
   return output;
 }
 

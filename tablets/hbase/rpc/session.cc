@@ -13,6 +13,8 @@ namespace {
 
 constexpr size_t kPreambleBytes = 6, kMaxGreetingBytes = 256 << 10, kMaxBufferedBytes = 128 << 10;
 constexpr size_t kMaxRunningCalls = 1000, kMaxUnsentReplyBytes = 8 << 20, kWrappedPieceBytes = 32 << 10;
+// What a call needs besides its request.
+constexpr size_t kBytesOfHbaseCall = 4 << 10;
 constexpr uint32_t kNoCallId = UINT32_MAX;
 
 std::string IntBytes(size_t number) {
@@ -74,7 +76,7 @@ Task<Status> RpcSession::Greet() {
   if (preamble.back() != RpcLogin::kSimple) {
     TUSK_CO_TRY(co_await LogIn(preamble.back()));
   }
-  Frame header(link_.resources);
+  Frame header(link_);
   TUSK_CO_TRY(co_await ReadFrame(kMaxGreetingBytes, &header));
   refusal_ = CheckHeader(header.bytes);
   co_return OkStatus();
@@ -83,7 +85,7 @@ Task<Status> RpcSession::Greet() {
 Task<Status> RpcSession::LogIn(char method) {
   constexpr uint32_t kSuccess = 0, kFailure = 1, kSwitchToSimple = static_cast<uint32_t>(-88);
   while (!login_.is_proved()) {
-    Frame response(link_.resources);
+    Frame response(link_);
     TUSK_CO_TRY(co_await ReadFrame(kMaxGreetingBytes, &response));
     if (options_.logins == nullptr) {
       Send(IntBytes(kSuccess) + IntBytes(kSwitchToSimple));
@@ -122,11 +124,10 @@ Status RpcSession::CheckHeader(const std::string& bytes) {
 Task<Status> RpcSession::TakeCalls() {
   while (true) {
     expects_input_ = false;
-    while (takes_calls_ &&
-           (buffered() == 0 || running_calls_ >= kMaxRunningCalls || output_.size() - sent_ >= kMaxUnsentReplyBytes))
+    while (takes_calls_ && (buffered() == 0 || running_calls_ >= kMaxRunningCalls || unsent_ >= kMaxUnsentReplyBytes))
       co_await changed_.WaitUntil(TimePoint::max());
     expects_input_ = true;
-    auto frame = std::make_unique<Frame>(link_.resources);
+    auto frame = std::make_unique<Frame>(link_);
     TUSK_CO_TRY(co_await ReadFrame(refusal_.ok() ? kMaxRequestBytes : kMaxGreetingBytes, frame.get()));
     ++running_calls_;
     link_.resources.Spawn(link_.loop, Answer(shared_from_this(), std::move(frame)));
@@ -139,14 +140,26 @@ Task<void> RpcSession::Answer(std::shared_ptr<RpcSession> self, std::unique_ptr<
   const std::optional<uint32_t> id = ParseCall(frame->bytes, &call);
   Result<Caller> caller = self->refusal_.ok() ? self->login_.CurrentCaller() : self->refusal_;
   Status status = caller.status();
+  serve::ReadQueue::Turn turn(self->reads_);
+  const bool may_read = call.method == "Get" || call.method == "Scan" || call.method == "Multi";
+  if (id && status.ok() && may_read) status = co_await turn.Await([&call] { return call.IsCancelled(); });
   if (id && status.ok()) {
     call.caller = std::move(*caller);
     status = co_await self->options_.handler(&call);
+    turn.set_reply_bytes(call.reply.size() + call.reply_cells.size());
+    if (status.ok()) status = self->CheckRoomForReply(call);
   }
   id ? self->SendReply(*id, status, call.reply, call.reply_cells) : self->Drain();
   // The client can then connect with another login.
   if (self->refusal_.ok() && !caller.ok()) self->Drain();
   if (self->running_calls_-- == kMaxRunningCalls) self->changed_.NotifyAll();
+}
+
+Status RpcSession::CheckRoomForReply(const RpcCall& call) const {
+  serve::Reservation reply_bytes(link_.account, serve::Reservation::Use::kReply);
+  if (reply_bytes.TryResize(call.reply.size() + call.reply_cells.size())) return OkStatus();
+  // The scanner has moved past the rows, so the client must open another.
+  return call.method == "Scan" ? serve::NoRoomForReply().WithContext("UnknownScannerException") : serve::NoRoomForReply();
 }
 
 Task<Status> RpcSession::Read(size_t bytes, std::string* out) {
@@ -174,8 +187,8 @@ Task<Status> RpcSession::ReadFrame(size_t max_bytes, Frame* frame) {
     SendReply(kNoCallId, too_large.WithContext("FatalConnectionException"), "", "");
     co_return too_large;
   }
-  if (!frame->reservation.TryAdmit(length)) {
-    TUSK_CO_TRY(co_await frame->reservation.Admit(length));
+  if (!frame->reservation.TryResize(kBytesOfHbaseCall + length)) {
+    TUSK_CO_TRY(co_await serve::AwaitMemory(&frame->reservation, kBytesOfHbaseCall + length));
   }
   co_return co_await Read(length, &frame->bytes);
 }
@@ -207,20 +220,28 @@ Status RpcSession::UnwrapInput() {
     rest.remove_prefix(4 + length);
   }
   if (rest.size() < wrapped_input_.size()) std::string(rest).swap(wrapped_input_);
-  wrapped_bytes_.Resize(wrapped_input_.size());
-  return OkStatus();
+  return wrapped_bytes_.TryResize(wrapped_input_.size()) ? OkStatus() : serve::NoRoomForRequest(wrapped_input_.size());
+}
+
+void RpcSession::AppendOutput(std::string_view bytes) {
+  unsent_ += bytes.size();
+  while (!bytes.empty()) {
+    if (output_.empty() || output_.back().size() == kOutputBytes) output_.emplace_back();
+    const std::string_view piece = bytes.substr(0, kOutputBytes - output_.back().size());
+    output_.back().append(piece);
+    bytes.remove_prefix(piece.size());
+  }
 }
 
 void RpcSession::Send(std::string_view bytes) {
   if (is_closed_) return;
-  if (sent_ > output_.size() / 2) output_.erase(0, std::exchange(sent_, 0));
-  if (layer_ == nullptr) output_.append(bytes);
+  if (layer_ == nullptr) AppendOutput(bytes);
   for (size_t at = 0; layer_ != nullptr && at < bytes.size(); at += kWrappedPieceBytes) {
     const Result<std::string> wrapped = layer_->Wrap(bytes.substr(at, kWrappedPieceBytes));
     if (!wrapped.ok()) return Close();
-    output_ += WithLength(*wrapped);
+    AppendOutput(WithLength(*wrapped));
   }
-  output_bytes_.Resize(output_.size());
+  output_bytes_.Resize(unsent_);
   link_.wake();
 }
 
@@ -242,17 +263,11 @@ void RpcSession::SendReply(uint32_t call_id, const Status& status, std::string_v
 void RpcSession::TakeOutput(std::string* out) {
   if (output_.empty()) return;
   stalled_since_.reset();
-  if (output_.size() - sent_ >= kMaxUnsentReplyBytes) changed_.NotifyAll();
-  if (sent_ == 0 && output_.size() <= 4 * kOutputBytes) {
-    out->swap(output_);
-  } else {
-    out->append(output_, sent_, kOutputBytes);
-    sent_ += out->size();
-    if (sent_ < output_.size()) return;
-    sent_ = 0;
-    std::string().swap(output_);
-  }
-  output_bytes_.Resize(0);
+  if (unsent_ >= kMaxUnsentReplyBytes) changed_.NotifyAll();
+  *out = std::move(output_.front());
+  output_.pop_front();
+  unsent_ -= out->size();
+  output_bytes_.Resize(unsent_);
 }
 
 void RpcSession::Tick(TimePoint now) {

@@ -4,10 +4,12 @@
 #pragma once
 
 #include <atomic>
+#include <deque>
 #include <memory>
 
 #include "common/runtime/wakeup.h"
 #include "common/serve/protocol.h"
+#include "common/serve/read_queue.h"
 #include "tablets/hbase/rpc/hbase.pb.h"
 #include "tablets/hbase/rpc/login.h"
 
@@ -50,9 +52,9 @@ class RpcSession final : public serve::Protocol, public std::enable_shared_from_
 
  private:
   struct Frame {
-    explicit Frame(serve::CallResources& resources) : reservation(resources) {}
+    explicit Frame(const serve::Link& link) : reservation(link.account, serve::Reservation::Use::kRequest) {}
     std::string bytes;
-    serve::CallResources::Reservation reservation;
+    serve::Reservation reservation;
   };
 
   static Task<void> Run(std::shared_ptr<RpcSession> self);
@@ -61,11 +63,13 @@ class RpcSession final : public serve::Protocol, public std::enable_shared_from_
   Task<Status> LogIn(char method);
   Task<Status> TakeCalls();
   Status CheckHeader(const std::string& bytes);
+  Status CheckRoomForReply(const RpcCall& call) const;
 
   size_t buffered() const { return input_.size() - taken_; }
   Task<Status> Read(size_t bytes, std::string* out);
   Task<Status> ReadFrame(size_t max_bytes, Frame* frame);
   Status UnwrapInput();
+  void AppendOutput(std::string_view bytes);
   void Send(std::string_view bytes);
   void SendReply(uint32_t call_id, const Status& status, std::string_view reply, std::string_view cells);
 
@@ -76,9 +80,13 @@ class RpcSession final : public serve::Protocol, public std::enable_shared_from_
   // If the header is refused, each call is told why.
   Status refusal_;
   Wakeup changed_{link_.loop};
-  std::string wrapped_input_, input_, output_;
-  size_t taken_ = 0, sent_ = 0, running_calls_ = 0;
-  serve::CallResources::Reservation output_bytes_{link_.resources}, wrapped_bytes_{link_.resources};
+  std::string wrapped_input_, input_;
+  // It is in pieces, so that growing needs no second copy, and what has been sent is freed.
+  std::deque<std::string> output_;
+  size_t taken_ = 0, unsent_ = 0, running_calls_ = 0;
+  serve::Reservation output_bytes_{link_.account, serve::Reservation::Use::kReply};
+  serve::Reservation wrapped_bytes_{link_.account, serve::Reservation::Use::kStaging};
+  serve::ReadQueue reads_{link_};
   // Since when the session has waited for the client without progress.
   std::optional<TimePoint> stalled_since_;
   bool takes_calls_ = true, expects_input_ = true;

@@ -135,7 +135,7 @@ TEST_F(GrpcCallEnd, AStalledCallFinishesItsMessageAndDropsTheLaterOnes) {
   Pause(1min);
   Pause(1min);
   EXPECT_EQ(resources_.running_tasks(), 0U);
-  EXPECT_LT(resources_.reserved_bytes(), 40'000U);
+  EXPECT_LT(resources_.memory().reserved_bytes(), 40'000U);
   EXPECT_EQ(ReadOn().bytes, 80'000 + 3 * kPrefix);
   EXPECT_EQ(streams_[1].end, "status 10");
   EXPECT_EQ(stalls_, 1);
@@ -166,27 +166,36 @@ TEST_F(GrpcCallEnd, AClientThatNeverReadsAgainIsResetAndHoldsNoMemory) {
   Call({100'000, 7});
   for (int minute = 0; minute < 12; ++minute) Pause(1min);
   EXPECT_EQ(streams_[1].end, kInternalError);
-  EXPECT_EQ(resources_.reserved_bytes(), 0U);
+  EXPECT_EQ(resources_.memory().reserved_bytes(), 0U);
 }
 
 TEST_F(GrpcCallEnd, TheRestOfALargeMessageIsNotKept) {
   Call({3 << 20});
   Pause(1min);
   EXPECT_EQ(streams_[1].end, kInternalError);
-  EXPECT_EQ(resources_.reserved_bytes(), 0U);
+  EXPECT_EQ(resources_.memory().reserved_bytes(), 0U);
 }
 
 TEST_F(GrpcCallEnd, ADeadlineWithinAMessageCancelsTheStream) {
   Call({100'000}, Header("grpc-timeout", "5S"));
   Pause(5s);
   EXPECT_EQ(ReadOn().end, kCancel);
-  EXPECT_EQ(resources_.reserved_bytes(), 0U);
+  EXPECT_EQ(resources_.memory().reserved_bytes(), 0U);
 }
 
 TEST_F(GrpcCallEnd, ADeadlineBetweenMessagesGetsItsStatus) {
   Call({kFirstWindow - kPrefix, 7}, Header("grpc-timeout", "5S"));
   Pause(5s);
   EXPECT_EQ(streams_[1].end, "status 4");
+}
+
+TEST_F(GrpcCallEnd, AReplyBeyondTheConnectionsShareEndsOnlyItsOwnCall) {
+  Call({12 << 20});
+  Call({7, 12 << 20, 7}, "", 3);
+  EXPECT_EQ(streams_[3].bytes, 0U);
+  EXPECT_EQ(streams_[3].end, "status 14");
+  EXPECT_EQ(ReadOn().bytes, (12 << 20) + kPrefix);
+  EXPECT_EQ(streams_[1].end, "status 0");
 }
 
 TEST_F(GrpcCallEnd, AnErrorFollowsAllMessagesAlsoWhileTheServerDrains) {
