@@ -138,12 +138,13 @@ Result<std::shared_ptr<const Table>> Session::FindEnabledTable(const std::string
 }
 
 Status Session::ReadRows(const Table& table, const std::set<std::string_view>& keys, const bt::RowFilter& filter,
-                         const std::function<Status(const RowView&)>& visit) {
+                         const std::function<Status(const RowView&)>& visit, Repeated<bt::ColumnRange> columns) {
   if (keys.contains("")) return InvalidArgument("the row key is empty; row keys have at least one byte");
   std::vector<KeyRange> rows;
   rows.reserve(keys.size());
   for (const std::string_view key : keys) rows.push_back(KeyRange::Row(key));
-  for (Scan scan{RangeCursor(std::move(rows), false), filter}; !scan.done();) {
+  Scan scan{.cursor = RangeCursor(std::move(rows), false), .filter = filter, .columns = std::move(columns)};
+  while (!scan.done()) {
     TUSK_ASSIGN(const wire::RowPage page, router.ReadPage(table, &scan, is_cancelled));
     TUSK_TRY(ForEachRow(page.rows(), visit));
   }

@@ -32,7 +32,7 @@ struct Session {
   Result<std::shared_ptr<const Table>> FindTable(const std::string& name);
   Result<std::shared_ptr<const Table>> FindEnabledTable(const std::string& name);
   Status ReadRows(const Table& table, const std::set<std::string_view>& keys, const bt::RowFilter& filter,
-                  const std::function<Status(const RowView&)>& visit);
+                  const std::function<Status(const RowView&)>& visit, Repeated<bt::ColumnRange> columns = {});
 };
 
 // Returns the encoded reply to a call.

@@ -24,12 +24,18 @@ Result<java::LinearRegex> CompilePattern(std::string_view operand, bool is_subst
   return regex;
 }
 
+// The only order that never falls as the bytes rise.
+struct BinaryComparator {
+  int operator()(std::string_view bytes) const { return (is_prefix ? bytes.substr(0, operand.size()) : bytes).compare(operand); }
+
+  std::string operand;
+  bool is_prefix;
+};
+
 }  // namespace
 
 Comparison::Order Comparison::BinaryOrder(std::string operand, bool is_prefix) {
-  return [operand = std::move(operand), is_prefix](std::string_view bytes) {
-    return (is_prefix ? bytes.substr(0, operand.size()) : bytes).compare(operand);
-  };
+  return BinaryComparator{std::move(operand), is_prefix};
 }
 
 Result<Comparison::Order> Comparison::PatternOrder(std::string_view operand, bool is_substring) {
@@ -69,6 +75,13 @@ Result<Comparison> Comparison::Parse(std::string_view operation, std::string_vie
 Result<bool> Comparison::Holds(std::string_view bytes) const {
   TUSK_ASSIGN(const int order, order_(bytes));
   return order < 0 ? if_less_ : order == 0 ? if_equal_ : if_greater_;
+}
+
+std::optional<std::string_view> Comparison::NextCandidate(std::string_view bytes) const {
+  const auto* const binary = order_.target<BinaryComparator>();
+  if (binary == nullptr) return bytes;
+  if ((*binary)(bytes) < 0) return binary->operand;
+  return if_greater_ ? std::optional(bytes) : std::nullopt;
 }
 
 }  // namespace tusk::tablets::hbase

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -26,6 +27,8 @@ class Comparison {
 
   // Fails if RE2 cannot judge these bytes as Java does.
   Result<bool> Holds(std::string_view bytes) const;
+  // Takes bytes for which it does not hold. It holds for none between them and the result, or without one for no greater bytes.
+  std::optional<std::string_view> NextCandidate(std::string_view bytes) const;
 
  private:
   bool if_less_ = false, if_equal_ = false, if_greater_ = false;

@@ -16,6 +16,9 @@ class FilterList : public Filter {
   void RemoveCells(std::vector<Cell>* cells) override {
     for (const auto& filter : filters_) filter->RemoveCells(cells);
   }
+  bool NeedsWholeRow() const override { return std::ranges::any_of(filters_, &Filter::NeedsWholeRow); }
+  bool RemembersCells() const override { return std::ranges::any_of(filters_, &Filter::RemembersCells); }
+  bool CanRepeatRow() const override { return std::ranges::all_of(filters_, &Filter::CanRepeatRow); }
 
  protected:
   // Each filter must see the key, even if the result is known before.
@@ -35,11 +38,12 @@ class AndFilter final : public FilterList {
   bool RejectsKey(std::string_view key) override { return CountRejections(key) > 0; }
   Verdict Judge(const Cell& cell) override {
     Verdict merged{true};
-    for (const auto& filter : filters_) {
-      if (filter->IsDone()) return {false, Skip::kFamily};
-      const Verdict verdict = filter->Judge(cell);
+    for (auto filter = filters_.begin(); filter != filters_.end() && merged.includes; ++filter) {
+      if ((*filter)->IsDone()) return {false, Skip::kFamily};
+      const Verdict verdict = (*filter)->Judge(cell);
       merged = {verdict.includes, std::max(merged.skip, verdict.skip), verdict.qualifier};
-      if (!merged.includes) break;
+      // The filters before this one would miss the cells of a shortcut.
+      if (filter <= first_that_remembers_) merged.shortcut = verdict.shortcut;
     }
     return merged;
   }
@@ -53,6 +57,9 @@ class AndFilter final : public FilterList {
     for (const auto& filter : filters_) rows = rows.Intersect(filter->Rows());
     return rows;
   }
+
+ private:
+  const Filters::const_iterator first_that_remembers_ = std::ranges::find_if(filters_, &Filter::RemembersCells);
 };
 
 class OrFilter final : public FilterList {
@@ -70,7 +77,10 @@ class OrFilter final : public FilterList {
       Judgement& last = last_[i];
       last.verdict.includes = false;
       if (filters_[i]->IsDone()) continue;
-      if (!last.verdict.Skips(last.cell, cell)) last = {cell, filters_[i]->Judge(cell)};
+      if (!last.skipped.Covers(cell)) {
+        last.verdict = filters_[i]->Judge(cell);
+        last.skipped.Set(cell, last.verdict.step());
+      }
       merged = merged ? Merge(*merged, last.verdict) : last.verdict;
     }
     return merged.value_or(Verdict{});
@@ -85,14 +95,16 @@ class OrFilter final : public FilterList {
 
  private:
   struct Judgement {
-    Cell cell;
     Verdict verdict;
+    PendingSkip skipped;
   };
 
   static Verdict Merge(const Verdict& a, const Verdict& b) {
     const bool are_comparable = (a.skip == Skip::kToQualifier) == (b.skip == Skip::kToQualifier);
-    return {a.includes || b.includes, are_comparable ? std::min(a.skip, b.skip) : Skip::kNothing,
-            std::min(a.qualifier, b.qualifier)};
+    Verdict merged{a.includes || b.includes, are_comparable ? std::min(a.skip, b.skip) : Skip::kNothing,
+                   std::min(a.qualifier, b.qualifier)};
+    if (!merged.includes) merged.shortcut = a.LongestStep().IsShorterThan(b.LongestStep()) ? a.LongestStep() : b.LongestStep();
+    return merged;
   }
 
   std::vector<Judgement> last_;
@@ -109,6 +121,8 @@ class WatchingFilter : public Filter {
     return verdict;
   }
   void Transform(Cell* cell, MadeValues* made) override { filter_->Transform(cell, made); }
+  bool NeedsWholeRow() const override { return true; }
+  bool RemembersCells() const override { return true; }
 
  protected:
   bool Note(bool is_rejected) {
@@ -129,6 +143,7 @@ class SkipFilter final : public WatchingFilter {
     has_rejected_ = false;
   }
   bool RejectsRow() override { return has_rejected_; }
+  bool CanRepeatRow() const override { return filter_->CanRepeatRow(); }
 };
 
 class WhileFilter final : public WatchingFilter {
@@ -139,45 +154,14 @@ class WhileFilter final : public WatchingFilter {
   bool RejectsKey(std::string_view key) override { return IsDone() || Note(filter_->RejectsKey(key)); }
   bool RejectsRow() override { return Note(filter_->RejectsRow()); }
   bool IsDone() const override { return has_rejected_ || filter_->IsDone(); }
+  bool CanRepeatRow() const override { return false; }
 };
 
 }  // namespace
-
-bool Verdict::Skips(const Cell& judged, const Cell& later) const {
-  if (skip == Skip::kNothing || later.family != judged.family) return false;
-  return skip == Skip::kFamily || (skip == Skip::kColumn ? later.qualifier == judged.qualifier : later.qualifier < qualifier);
-}
 
 std::unique_ptr<Filter> AllOf(Filters filters) { return std::make_unique<AndFilter>(std::move(filters)); }
 std::unique_ptr<Filter> AnyOf(Filters filters) { return std::make_unique<OrFilter>(std::move(filters)); }
 std::unique_ptr<Filter> SkipRowUnless(std::unique_ptr<Filter> filter) { return std::make_unique<SkipFilter>(std::move(filter)); }
 std::unique_ptr<Filter> ScanWhile(std::unique_ptr<Filter> filter) { return std::make_unique<WhileFilter>(std::move(filter)); }
-
-void ApplyFilter(Filter& filter, RowView* row, MadeValues* made, size_t versions) {
-  filter.BeginRow();
-  if (filter.IsDone()) return row->cells.clear();
-  // HBase also shows the filter the cells of a row whose key is rejected, and one of them can end a WHILE.
-  const bool is_key_rejected = filter.RejectsKey(row->key);
-  std::vector<Cell> kept;
-  Cell judged;
-  Verdict verdict;
-  for (const Cell& cell : row->cells) {
-    if (verdict.Skips(judged, cell)) continue;
-    if (filter.IsDone()) break;
-    judged = cell;
-    verdict = filter.Judge(cell);
-    if (!verdict.includes) continue;
-    // HBase counts versions after the filter, which therefore sees one more than is returned.
-    if (kept.size() >= versions && kept[kept.size() - versions].SameColumn(cell)) {
-      verdict.skip = Skip::kColumn;
-    } else {
-      filter.Transform(&kept.emplace_back(cell), made);
-    }
-  }
-  if (is_key_rejected) return row->cells.clear();
-  filter.RemoveCells(&kept);
-  if (!kept.empty() && filter.RejectsRow()) kept.clear();
-  row->cells = std::move(kept);
-}
 
 }  // namespace tusk::tablets::hbase

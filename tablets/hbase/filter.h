@@ -10,22 +10,21 @@
 #include <string_view>
 #include <vector>
 
+#include "tablets/model/cell_visitor.h"
 #include "tablets/model/key_range.h"
-#include "tablets/model/row_page.h"
 
 namespace tusk::tablets::hbase {
-
-// Which of the following cells a filter does not want to see.
-enum class Skip { kNothing, kColumn, kToQualifier, kFamily };
 
 // HBase's ReturnCode. Its NEXT_ROW skips only the rest of a family.
 struct Verdict {
   bool includes = false;
   Skip skip = Skip::kNothing;
   std::string_view qualifier = {};
+  // After a cell that is not included, a step over further such cells, which HBase would judge one by one.
+  CellStep shortcut = {};
 
-  // Whether the verdict on the cell `judged` skips a later cell of the same row.
-  bool Skips(const Cell& judged, const Cell& later) const;
+  CellStep step() const { return {skip, qualifier}; }
+  CellStep LongestStep() const { return step().IsShorterThan(shortcut) ? shortcut : step(); }
 };
 
 // The bytes of the values that filters have made.
@@ -47,8 +46,12 @@ class Filter {
   virtual bool IsDone() const { return false; }
   // No row outside this range can pass.
   virtual KeyRange Rows() const { return {}; }
-  // The same cells pass if the filter sees only these qualifiers.
-  virtual KeyRange Qualifiers() const { return {}; }
+  // Whether the last two steps can remove cells of a row whose key has passed. Otherwise a row can be returned in parts.
+  virtual bool NeedsWholeRow() const { return false; }
+  // Whether a cell that it has judged can change a later result.
+  virtual bool RemembersCells() const { return false; }
+  // Whether a row can be begun again before its last two steps.
+  virtual bool CanRepeatRow() const { return true; }
 
   // The outermost filter has the first failure of any comparison in it. After one, its verdicts mean nothing.
   std::shared_ptr<const Status> failure;
@@ -61,8 +64,5 @@ std::unique_ptr<Filter> AllOf(Filters filters);
 std::unique_ptr<Filter> AnyOf(Filters filters);
 std::unique_ptr<Filter> SkipRowUnless(std::unique_ptr<Filter> filter);
 std::unique_ptr<Filter> ScanWhile(std::unique_ptr<Filter> filter);
-
-// Leaves the newest versions that pass of each column.
-void ApplyFilter(Filter& filter, RowView* row, MadeValues* made, size_t versions = 1);
 
 }  // namespace tusk::tablets::hbase

@@ -131,6 +131,7 @@ struct PageFilter final : Filter {
   explicit PageFilter(ArgumentReader& in) : rows_left(in.Number()) {}
   bool RejectsRow() override { return --rows_left < 0; }
   bool IsDone() const override { return rows_left <= 0; }
+  bool NeedsWholeRow() const override { return true; }
 
   int64_t rows_left;
 };
@@ -149,6 +150,7 @@ struct FirstKeyOnlyFilter final : Filter {
   explicit FirstKeyOnlyFilter(ArgumentReader&) {}
   void BeginRow() override { is_first = true; }
   Verdict Judge(const Cell&) override { return IncludeOr(std::exchange(is_first, false), Skip::kFamily); }
+  bool RemembersCells() const override { return true; }
 
   bool is_first = true;
 };
@@ -159,15 +161,26 @@ struct ColumnPaginationFilter final : Filter {
   Verdict Judge(const Cell&) override {
     return seen - offset >= limit ? Verdict{false, Skip::kFamily} : Verdict{seen++ >= offset, Skip::kColumn};
   }
+  bool RemembersCells() const override { return true; }
 
   const int64_t limit, offset;
   int64_t seen = 0;
 };
 
+// The comparison does not hold for this qualifier.
+CellStep StepToNextMatch(const Comparison& comparison, std::string_view qualifier) {
+  const std::optional<std::string_view> next = comparison.NextCandidate(qualifier);
+  return !next ? CellStep{Skip::kFamily} : *next > qualifier ? CellStep{Skip::kToQualifier, *next} : CellStep{Skip::kColumn};
+}
+
 template <std::string_view Cell::*kPart, Skip kSkip>
 struct CellPartFilter final : Filter {
   explicit CellPartFilter(ArgumentReader& in) : comparison(in.Compare()) {}
-  Verdict Judge(const Cell& cell) override { return IncludeOr(comparison.Holds(cell.*kPart), kSkip); }
+  Verdict Judge(const Cell& cell) override {
+    Verdict verdict = IncludeOr(comparison.Holds(cell.*kPart), kSkip);
+    if (kPart == &Cell::qualifier && !verdict.includes) verdict.shortcut = StepToNextMatch(comparison.comparison, cell.qualifier);
+    return verdict;
+  }
 
   const FilterComparison comparison;
 };
@@ -175,19 +188,21 @@ struct CellPartFilter final : Filter {
 template <bool kIsMultiple>
 struct ColumnPrefixFilter final : Filter {
   explicit ColumnPrefixFilter(ArgumentReader& in) {
-    if (!kIsMultiple) prefixes.insert(in.Text());
-    while (kIsMultiple && in.has_more()) prefixes.insert(in.Text());
+    std::set<std::string> given;
+    if (!kIsMultiple) given.insert(in.Text());
+    while (kIsMultiple && in.has_more()) given.insert(in.Text());
+    for (const std::string& prefix : given) {
+      if (prefixes.empty() || !prefix.starts_with(*prefixes.rbegin())) prefixes.insert(prefix);
+    }
   }
   Verdict Judge(const Cell& cell) override {
-    for (const std::string& prefix : prefixes) {
-      if (cell.qualifier.starts_with(prefix)) return {true};
-      if (cell.qualifier < prefix) return {false, Skip::kToQualifier, prefix};
-    }
-    return IncludeOr(prefixes.empty(), Skip::kFamily);
+    const auto after = prefixes.upper_bound(cell.qualifier);
+    if (prefixes.empty() || (after != prefixes.begin() && cell.qualifier.starts_with(*std::prev(after)))) return {true};
+    return after == prefixes.end() ? Verdict{false, Skip::kFamily} : Verdict{false, Skip::kToQualifier, *after};
   }
-  KeyRange Qualifiers() const override { return prefixes.size() == 1 ? KeyRange::Prefix(*prefixes.begin()) : KeyRange(); }
 
-  std::set<std::string> prefixes;
+  // None begins with another.
+  std::set<std::string, std::less<>> prefixes;
 };
 
 struct ColumnRangeFilter final : Filter {
@@ -198,7 +213,6 @@ struct ColumnRangeFilter final : Filter {
     if (!first.empty() && !has_first && cell.qualifier == first) return {false, Skip::kColumn};
     return IncludeOr(last.empty() || cell.qualifier < last || (has_last && cell.qualifier == last), Skip::kFamily);
   }
-  KeyRange Qualifiers() const override { return {first, last.empty() ? "" : last + '\0'}; }
 
   const std::string first;
   const bool has_first;
@@ -223,10 +237,17 @@ struct ColumnValueFilter final : Filter {
   explicit ColumnValueFilter(ArgumentReader& in) : column(in), comparison(in.Compare()) {}
   void BeginRow() override { is_found = false; }
   Verdict Judge(const Cell& cell) override {
-    if (!column.Has(cell)) return {false, is_found ? Skip::kFamily : Skip::kColumn};
+    if (!column.Has(cell)) {
+      const bool is_before = cell.family == column.family && cell.qualifier < column.qualifier;
+      return {false,
+              is_found ? Skip::kFamily : Skip::kColumn,
+              {},
+              {is_before ? Skip::kToQualifier : Skip::kFamily, column.qualifier}};
+    }
     is_found = true;
     return {comparison.Holds(cell.value)};
   }
+  bool RemembersCells() const override { return true; }
 
   const ColumnArgument column;
   const FilterComparison comparison;
@@ -252,6 +273,8 @@ struct SingleColumnValueFilter final : Filter {
     if (kExcludesColumn) std::erase_if(*cells, [&](const Cell& cell) { return column.Has(cell); });
   }
   bool RejectsRow() override { return is_found ? !matches : rejects_if_missing; }
+  bool NeedsWholeRow() const override { return true; }
+  bool RemembersCells() const override { return true; }
 
   const ColumnArgument column;
   const FilterComparison comparison;
@@ -272,6 +295,8 @@ struct DependentColumnFilter final : Filter {
   void RemoveCells(std::vector<Cell>* cells) override {
     std::erase_if(*cells, [&](const Cell& cell) { return !timestamps_ms.contains(ToMillis(cell.timestamp)); });
   }
+  bool NeedsWholeRow() const override { return true; }
+  bool RemembersCells() const override { return true; }
 
   const ColumnArgument column;
   const bool drops_column;

@@ -19,7 +19,7 @@ std::vector<std::string_view> OneOrMany(const ThriftValue& one, const ThriftValu
 
 Result<Selection> SelectionOf(const ThriftValue& arguments, const Table& table, int64_t versions) {
   return Selection::Make(table, OneOrMany(arguments["column"], arguments["columns"]),
-                         arguments["timestamp"].NumberOr(kLatestMillis), versions);
+                         {0, arguments["timestamp"].NumberOr(kLatestMillis)}, versions);
 }
 
 // A scan includes its start row and not its stop row, in either direction. If both are the same, HBase reads that row.
@@ -31,12 +31,14 @@ KeyRange ScannedRows(const std::string& start, const std::string& stop, bool rev
 
 Scanner::NextPage PagesOf(Session& session, std::shared_ptr<const Table> table, Scan scan) {
   return [&session, table = std::move(table),
-          scan = std::move(scan)](int64_t max_rows) mutable -> Result<std::optional<std::string>> {
-    if (scan.cursor.done()) return std::optional<std::string>();
+          scan = std::move(scan)](const PageWish& wish) mutable -> Result<std::optional<wire::RowPage>> {
+    if (scan.cursor.done()) return std::optional<wire::RowPage>();
     if (session.is_cancelled()) return Cancelled("the client has gone, or the server stops");
-    scan.rows_left = max_rows;
+    scan.rows_left = wish.max_rows;
+    scan.part_cells = wish.part_cells;
+    if (scan.paused) SetStep(wish.step, &*scan.paused);
     TUSK_ASSIGN(wire::RowPage page, session.router.ReadPage(*table, &scan, session.is_cancelled));
-    return std::optional(std::move(*page.mutable_rows()));
+    return std::optional(std::move(page));
   };
 }
 
@@ -45,11 +47,11 @@ Status ReadSelected(Session& session, const ThriftValue& arguments, const std::v
                     const std::function<Status(const RowView&)>& visit) {
   TUSK_ASSIGN(const auto table, session.FindEnabledTable(arguments["tableName"].bytes));
   TUSK_ASSIGN(const Selection selection, SelectionOf(arguments, *table, arguments["numVersions"].NumberOr(1)));
-  return session.ReadRows(*table, {keys.begin(), keys.end()}, selection.ToFilter(), [&](const RowView& stored) {
-    RowView row = stored;
-    selection.RemoveOtherColumns(&row);
+  const auto add = [&](RowView row) {
+    std::erase_if(row.cells, [&](const Cell& cell) { return !selection.HasColumn(cell); });
     return row.cells.empty() ? OkStatus() : visit(row);
-  });
+  };
+  return session.ReadRows(*table, {keys.begin(), keys.end()}, selection.VersionFilter(false), add, selection.Columns());
 }
 
 }  // namespace
@@ -96,14 +98,17 @@ Result<ThriftValue> OpenScanner(Session& session, const ThriftValue& arguments) 
   if (scan["filterString"].exists()) {
     TUSK_ASSIGN(parsed, ParseFilter(scan["filterString"].bytes, reversed));
   }
-  // A filter sees old versions too.
-  TUSK_ASSIGN(Selection selection, SelectionOf(scan, *table, parsed.filter != nullptr ? Selection::kAllVersions : 1));
+  TUSK_ASSIGN(Selection selection, SelectionOf(scan, *table, 1));
   const KeyRange rows = ScannedRows(scan["startRow"].bytes, scan["stopRow"].bytes, reversed)
                             .Intersect(KeyRange::Prefix(scan["startAndPrefix"].bytes))
                             .Intersect(parsed.rows);
   std::vector<KeyRange> ranges;
   if (!rows.empty()) ranges.push_back(rows);
-  Scanner::NextPage pages = PagesOf(session, table, {RangeCursor(std::move(ranges), reversed), selection.ToFilter(), reversed});
+  Scanner::NextPage pages = PagesOf(session, table,
+                                    {.cursor = RangeCursor(std::move(ranges), reversed),
+                                     .filter = selection.VersionFilter(parsed.filter != nullptr),
+                                     .reversed = reversed,
+                                     .columns = selection.Columns()});
   const int64_t max_cells = scan["batchSize"].number;
   Scanner::Options options{std::move(selection), std::move(parsed.filter),
                            max_cells > 0 ? static_cast<size_t>(max_cells) : SIZE_MAX, scan["sortColumns"].number != 0};

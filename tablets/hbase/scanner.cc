@@ -1,6 +1,7 @@
 #include "tablets/hbase/scanner.h"
 
 #include <algorithm>
+#include <boost/container_hash/hash.hpp>
 
 #include "common/base/try.h"
 #include "tablets/hbase/results.h"
@@ -13,66 +14,126 @@ Status UnknownScanner(int32_t id) {
                          "; it was closed, or belongs to another connection, or made room for newer ones; open a new one");
 }
 
+Status RowHasChanged(std::string_view row) {
+  return FailedPrecondition("row " + QuoteKey(row) +
+                            " has changed since its first batches were read, and its tablet has not kept " +
+                            "it, because it has moved or the scanner has paused for over a minute; scan again from this row");
+}
+
 }  // namespace
+
+Scanner::Scanner(NextPage next_page, Options options)
+    : next_page_(std::move(next_page)),
+      matcher_(std::move(options.selection), std::move(options.filter)),
+      max_cells_(options.max_cells),
+      is_sorted_(options.is_sorted) {
+  matcher_.SendTo(this);
+}
 
 Result<ThriftValue> Scanner::Next(int64_t count) {
   if (count < 0) return InvalidArgument("nbRows is negative; ask for at least one row");
   TUSK_TRY(failure_.WithContext("this scanner has failed; open a new one after the last row that you got"));
   ThriftValue results = ThriftValue::List(ThriftType::kStruct);
   failure_ = AddResults(static_cast<size_t>(count), &results);
-  if (rows_.empty() || !failure_.ok()) DropPage();
-  TUSK_TRY(failure_);
-  return results;
+  if (failure_.ok()) return results;
+  results_.clear();
+  std::exchange(open_result_, {});
+  held_bytes_ = 0;
+  return failure_;
 }
 
 Status Scanner::AddResults(size_t count, ThriftValue* results) {
-  for (size_t bytes = 0, rows_read = 0; results->parts.size() < count;) {
-    if (rows_.empty()) {
+  rows_read_ = 0;
+  for (size_t bytes = 0; results->parts.size() < count;) {
+    if (results_.empty()) {
       if (has_ended_) break;
       // Pages grow while the rows that they bring are filtered out.
       const size_t returned = results->parts.size();
-      TUSK_TRY(ReadPage(count - returned + rows_read - std::min(rows_read, returned), &rows_read));
+      TUSK_TRY(ReadPage(count - returned + rows_read_ - std::min(rows_read_, returned)));
       continue;
     }
-    const RowView& row = rows_.front();
-    const auto cells = std::span(row.cells).subspan(next_cell_, std::min(options_.max_cells, row.cells.size() - next_cell_));
-    TUSK_TRY(CountReplyBytes(row.key, cells, &bytes));
-    results->parts.push_back(ToRowResult(row.key, cells, options_.is_sorted));
-    next_cell_ = (next_cell_ + cells.size()) % row.cells.size();
-    if (next_cell_ == 0) rows_.pop_front();
+    const RowView& row = *results_.front().View();
+    TUSK_TRY(CountReplyBytes(row.key, row.cells, &bytes));
+    results->parts.push_back(ToRowResult(row.key, row.cells, is_sorted_));
+    held_bytes_ -= results_.front().counted_bytes();
+    results_.pop_front();
   }
   return OkStatus();
 }
 
-Status Scanner::ReadPage(size_t max_rows, size_t* rows_read) {
-  DropPage();
-  TUSK_ASSIGN(std::optional<std::string> page, next_page_(static_cast<int64_t>(max_rows)));
-  has_ended_ = !page;
-  page_ = std::move(page).value_or("");
-  held_bytes_ = page_.size();
-  TUSK_TRY(ForEachRow(page_, [&](const RowView& stored) {
-    ++*rows_read;
-    RowView row = stored;
-    options_.selection.RemoveOtherColumns(&row);
-    if (options_.filter != nullptr) {
-      ApplyFilter(*options_.filter, &row, &made_);
-      const auto& failure = options_.filter->failure;
-      if (failure != nullptr && !failure->ok()) return *failure;
-    }
-    if (row.cells.empty()) return OkStatus();
-    held_bytes_ += row.cells.capacity() * sizeof(Cell);
-    rows_.push_back(std::move(row));
-    return OkStatus();
-  }));
-  has_ended_ = has_ended_ || (options_.filter != nullptr && options_.filter->IsDone());
+Status Scanner::ReadPage(size_t max_rows) {
+  part_cells_ = NextPartCells();
+  TUSK_ASSIGN(const std::optional<wire::RowPage> page, next_page_({static_cast<int64_t>(max_rows), part_cells_, skip_.step()}));
+  if (page) TUSK_TRY(TakePage(*page));
+  has_ended_ = !page || (open_row_.empty() && matcher_.IsDone());
   return OkStatus();
 }
 
-void Scanner::DropPage() {
-  rows_.clear();
-  made_.clear();
-  std::string().swap(page_);
-  held_bytes_ = 0;
+// Parts are small where the filter seeks, and grow while it looks at all their cells.
+uint64_t Scanner::NextPartCells() const {
+  constexpr uint64_t kFewCells = 256, kManyCells = 65536;
+  if (matcher_.filter() == nullptr) return kManyCells;
+  if (!matcher_.filter()->CanRepeatRow()) return 0;
+  if (open_row_.empty()) return std::max(part_cells_, kFewCells);
+  return skip_.step().skip > Skip::kColumn ? kFewCells : std::min(2 * part_cells_, kManyCells);
+}
+
+Status Scanner::TakePage(const wire::RowPage& page) {
+  if (!open_row_.empty() && !page.is_resumed()) {
+    matcher_.RepeatRow();
+    skip_.Clear();
+    open_result_.Clear();
+    if (!repeated_ && returned_.cells > 0) repeated_ = returned_;
+    returned_ = {};
+  }
+  const auto visit = [&](const RowView& row) {
+    if (row.key != open_row_) TUSK_TRY(EndOpenRow());
+    open_row_ = row.key;
+    return VisitCells(row, matcher_, &skip_);
+  };
+  TUSK_TRY(ForEachRow(page.rows(), visit));
+  return page.has_paused() ? OkStatus() : EndOpenRow();
+}
+
+Status Scanner::EndOpenRow() {
+  if (open_row_.empty()) return OkStatus();
+  ++rows_read_;
+  TUSK_TRY(matcher_.EndRow(open_row_));
+  if (repeated_) return RowHasChanged(open_row_);
+  open_row_.clear();
+  skip_.Clear();
+  returned_ = {};
+  return OkStatus();
+}
+
+// The pause at the end of a result lets the row go on beyond the size of one.
+Result<CellStep> Scanner::Visit(std::string_view row, const Cell& cell) {
+  TUSK_TRY(open_result_.Add(row, cell));
+  if (open_result_.size() < max_cells_) return CellStep();
+  for (const Cell& own : open_result_.View()->cells) {
+    boost::hash_combine(returned_.hash, own.timestamp);
+    for (const std::string_view bytes : {own.family, own.qualifier, own.value})
+      boost::hash_combine(returned_.hash, std::hash<std::string_view>()(bytes));
+  }
+  returned_.cells += open_result_.size();
+  TUSK_TRY(FinishResult());
+  return CellStep{.pauses = true};
+}
+
+Result<bool> Scanner::EndRow(std::string_view) {
+  if (open_result_.size() > 0) TUSK_TRY(FinishResult());
+  return true;
+}
+
+Status Scanner::FinishResult() {
+  if (!repeated_) {
+    held_bytes_ += open_result_.counted_bytes();
+    results_.push_back(std::exchange(open_result_, {}));
+    return OkStatus();
+  }
+  open_result_.Clear();
+  if (returned_.cells < repeated_->cells) return OkStatus();
+  return std::exchange(repeated_, std::nullopt) == returned_ ? OkStatus() : RowHasChanged(open_row_);
 }
 
 int32_t OpenScanners::Add(std::unique_ptr<Scanner> scanner) {

@@ -1,5 +1,6 @@
-// A client's open scans. A scanner holds a position and at most one page of rows, and nothing in the tablets, so it outlasts
-// splits, moves and any pause.
+// A client's open scans. A scanner holds a position and at most one page of rows, so it outlasts splits, moves and any pause. It
+// reads a wide row in parts, between which the tablet seeks. If the tablet has dropped that row, the scanner reads it again, and
+// fails only if the results that it has made of it are no longer true.
 //
 // Invariants: a scanner that has failed fails from then on, because going on would leave out the rows of the failed call.
 // Thread:     one at a time.
@@ -11,16 +12,22 @@
 #include <memory>
 #include <string>
 
-#include "tablets/hbase/filter.h"
-#include "tablets/hbase/selection.h"
+#include "tablets/hbase/matcher.h"
 #include "tablets/hbase/thrift_value.h"
 
 namespace tusk::tablets::hbase {
 
-class Scanner {
+struct PageWish {
+  int64_t max_rows = 0;
+  // As in a ReadRequest, and the step from the last cell of a paused row.
+  uint64_t part_cells = 0;
+  CellStep step;
+};
+
+class Scanner final : private CellVisitor {
  public:
-  // Returns the next page of the scan with at most this many rows, perhaps none. Nothing: the scan has ended.
-  using NextPage = std::function<Result<std::optional<std::string>>(int64_t max_rows)>;
+  // Returns the next page of the scan, which may have no rows. Nothing: the scan has ended.
+  using NextPage = std::function<Result<std::optional<wire::RowPage>>(const PageWish&)>;
 
   struct Options {
     Selection selection;
@@ -30,29 +37,46 @@ class Scanner {
     bool is_sorted = false;
   };
 
-  Scanner(NextPage next_page, Options options) : next_page_(std::move(next_page)), options_(std::move(options)) {}
+  Scanner(NextPage next_page, Options options);
   Scanner(const Scanner&) = delete;
 
   // Returns a list of TRowResult. It has fewer than `count` only at the end of the scan, because clients take that for the end.
   Result<ThriftValue> Next(int64_t count);
-  size_t held_bytes() const { return held_bytes_; }
+  size_t held_bytes() const { return held_bytes_ + open_result_.counted_bytes(); }
 
  private:
+  // The cells of a row that are in finished results.
+  struct Returned {
+    size_t cells = 0, hash = 0;
+    bool operator==(const Returned&) const = default;
+  };
+
   Status AddResults(size_t count, ThriftValue* results);
-  Status ReadPage(size_t max_rows, size_t* rows_read);
-  void DropPage();
+  Status ReadPage(size_t max_rows);
+  uint64_t NextPartCells() const;
+  Status TakePage(const wire::RowPage& page);
+  Status EndOpenRow();
+  Result<CellStep> Visit(std::string_view row, const Cell& cell) override;
+  Result<bool> EndRow(std::string_view row) override;
+  Status FinishResult();
 
   const NextPage next_page_;
-  const Options options_;
-  // The rows point into the page and the made values.
-  std::string page_;
-  MadeValues made_;
-  std::deque<RowView> rows_;
-  // The cells of the first row before this one have been returned.
-  size_t next_cell_ = 0;
-  size_t held_bytes_ = 0;
+  Matcher matcher_;
+  const size_t max_cells_;
+  const bool is_sorted_;
+  std::deque<RowBuffer> results_;
+  size_t held_bytes_ = 0, rows_read_ = 0;
+  uint64_t part_cells_ = 0;
   bool has_ended_ = false;
   Status failure_;
+
+  // The row that has not ended, or nothing.
+  std::string open_row_;
+  PendingSkip skip_;
+  RowBuffer open_result_;
+  Returned returned_;
+  // If the row is being read again: what had been returned before, and must come again.
+  std::optional<Returned> repeated_;
 };
 
 // The scanners of one connection. Beyond its limits, it closes those that were not used for the longest time.

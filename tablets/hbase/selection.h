@@ -1,4 +1,4 @@
-// Which cells of a row a call reads: its columns, the end of its time range, and a number of versions.
+// Which cells of a row a call reads: its columns, their times, and a number of versions.
 //
 // Thread: values.
 #pragma once
@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-#include "tablets/model/key_range.h"
+#include "tablets/hbase/milliseconds.h"
 #include "tablets/model/row_page.h"
 #include "tablets/model/table.h"
 
@@ -25,26 +25,30 @@ struct ColumnName {
   std::optional<std::string> qualifier;
 };
 
-class Selection {
- public:
-  static constexpr int64_t kAllVersions = INT32_MAX;
+// From the first millisecond up to, but not including, the second.
+struct TimeRange {
+  int64_t from_ms = 0, to_ms = kLatestMillis;
+};
 
-  // No column means all. Only cells older than `before_ms` are read.
-  static Result<Selection> Make(const Table& table, const std::vector<std::string_view>& columns, int64_t before_ms,
+struct Selection {
+  // No column means all.
+  static Result<Selection> Make(const Table& table, const std::vector<std::string_view>& columns, TimeRange times,
                                 int64_t versions);
 
-  // Lets the tablets seek past all other qualifiers.
-  void NarrowTo(const Table& table, const KeyRange& qualifiers);
+  // These two let a tablet seek past other cells. A filter of HBase also sees the versions beyond the selected number.
+  bt::RowFilter VersionFilter(bool has_filter) const;
+  Repeated<bt::ColumnRange> Columns() const;
 
-  // Returns a filter for the tablets. It passes other columns too if there are too many to list.
-  bt::RowFilter ToFilter() const;
-  void RemoveOtherColumns(RowView* row) const;
+  bool HasColumn(const Cell& cell) const;
+  const TimeRange& TimesOf(std::string_view family) const;
 
- private:
   // A family without qualifiers is read whole.
-  std::map<std::string, std::set<std::string, std::less<>>, std::less<>> families_;
-  KeyRange qualifiers_;
-  int64_t before_ms_ = 0, versions_ = 0;
+  std::map<std::string, std::set<std::string, std::less<>>, std::less<>> families;
+  TimeRange times;
+  std::map<std::string, TimeRange, std::less<>> times_of_families;
+  int64_t versions = 1;
+  // Of the cells that remain in each family.
+  int64_t family_offset = 0, family_limit = INT32_MAX;
 };
 
 }  // namespace tusk::tablets::hbase

@@ -60,8 +60,8 @@ std::string AfterPrefix(std::string_view row_or_column_prefix) { return std::str
 
 size_t RowPrefixSize(std::string_view key) { return EscapedSize(key); }
 
-std::optional<CellKeyParts> SplitCellKey(std::string_view key) {
-  const size_t family = EscapedSize(key), family_end = key.find('\0', family);
+std::optional<CellKeyParts> SplitCellKey(std::string_view key, size_t row_prefix_size) {
+  const size_t family = row_prefix_size, family_end = key.find('\0', family);
   if (family == 0 || family_end == std::string_view::npos) return std::nullopt;
   const size_t qualifier = family_end + 1 + kGenerationBytes;
   if (key.size() < qualifier + kTimestampBytes) return std::nullopt;

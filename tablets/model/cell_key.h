@@ -28,7 +28,8 @@ struct CellKeyParts {
   uint32_t generation = 0;
   int64_t timestamp = 0;
 };
-std::optional<CellKeyParts> SplitCellKey(std::string_view key);
+std::optional<CellKeyParts> SplitCellKey(std::string_view key, size_t row_prefix_size);
+inline std::optional<CellKeyParts> SplitCellKey(std::string_view key) { return SplitCellKey(key, RowPrefixSize(key)); }
 
 // Appends the bytes that a row's prefix or an escaped qualifier stands for.
 void AppendUnescaped(std::string_view escaped, std::string* out);

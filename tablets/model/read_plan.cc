@@ -181,4 +181,13 @@ ReadPlan PlanRead(const FilterNode& filter, const Table& table) {
   return std::move(planner.plan);
 }
 
+void NarrowPlan(const Repeated<bt::ColumnRange>& columns, const Table& table, ReadPlan* plan) {
+  if (columns.empty()) return;
+  ColumnSpans spans;
+  for (const bt::ColumnRange& range : columns) {
+    if (table.record().families().count(range.family_name()) > 0) spans.push_back(SpanOfRange(table, range));
+  }
+  plan->columns = IntersectionOfSpans(plan->columns, UnionOfSpans(std::move(spans)));
+}
+
 }  // namespace tusk::tablets

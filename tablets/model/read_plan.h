@@ -29,5 +29,7 @@ struct ReadPlan {
 };
 
 ReadPlan PlanRead(const FilterNode& filter, const Table& table);
+// Leaves out all other columns, unless the list is empty. A family that does not exist has none.
+void NarrowPlan(const Repeated<bt::ColumnRange>& columns, const Table& table, ReadPlan* plan);
 
 }  // namespace tusk::tablets

@@ -6,14 +6,17 @@
 #include <cstdint>
 
 #include "common/base/result.h"
+#include "tablets/model/cell_visitor.h"
 #include "tablets/model/row_filter.h"
 #include "tablets/model/row_page.h"
 #include "tablets/model/table.h"
 
 namespace tusk::tablets {
 
-// It decides a conditional change by the cells that its predicate has passed, which may be none. It may be called several times.
-using RowTest = std::function<Result<bool>(RowView*)>;
+// Shows a stored row to a visitor that does not pause.
+using RowSource = std::function<Status(CellVisitor&)>;
+// It decides a conditional change, whose predicate then only plans the read. It may be called several times.
+using RowTest = std::function<Result<bool>(const RowSource&)>;
 
 Status CheckRowKey(std::string_view key);
 // Whether a SetCell can write this cell.

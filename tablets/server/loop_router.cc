@@ -21,25 +21,36 @@ struct SubmittedChange {
 
 }  // namespace
 
+Status LoopRouter::Read(LocalRequest& local) {
+  TUSK_ASSIGN(const Admission admission, open_.Admit(local.request));
+  const Status read =
+      admission.open.tablet->Read(*admission.table, local.request.read(), local.reply.mutable_page(), local.visitor);
+  return CacheOnly::IsActive() && !read.ok() ? read : open_.Confirm(admission, local.request, local.reply, read);
+}
+
 bool LoopRouter::TryRead(LocalRequest& local) {
   const wire::ReadRequest& read = local.request.read();
-  if (read.ranges_size() > kMaxRangesOnLoop || read.filter().ByteSizeLong() > kMaxFilterBytesOnLoop) return false;
-  const Result<Admission> admission = open_.Admit(local.request);
-  if (!admission.ok()) return false;
+  if (read.ranges_size() + read.columns_size() > kMaxRangesOnLoop || read.filter().ByteSizeLong() > kMaxFilterBytesOnLoop)
+    return false;
   const CacheOnly without_files;
-  const bool is_read = admission->open.tablet->Execute(*admission->table, local.request, &local.reply).ok() &&
-                       open_.Confirm(*admission, local.request, local.reply, OkStatus()).ok();
+  const bool is_read = Read(local).ok();
   if (!is_read) local.reply.Clear();
   return is_read;
 }
 
 Task<Status> LoopRouter::ExecuteHere(LocalRequest* local) {
-  const auto execute = [this, local] { return open_.Execute(local->request, &local->reply); };
   if (local->request.has_change()) {
     co_await ChangeHere(std::span(local, 1));
-  } else if (!local->request.has_read() || !TryRead(*local)) {
-    local->status = co_await RunBlocking(execute);
+    co_return local->status;
   }
+  if (local->request.has_read() && (local->visitor == nullptr || local->undo_visits)) {
+    if (TryRead(*local)) co_return OkStatus();
+    if (local->undo_visits) TUSK_CO_TRY(local->undo_visits());
+  }
+  const auto execute = [this, local] {
+    return local->request.has_read() ? Read(*local) : open_.Execute(local->request, &local->reply);
+  };
+  local->status = co_await RunBlocking(execute);
   co_return local->status;
 }
 

@@ -16,6 +16,9 @@ namespace tusk::tablets {
 struct LocalRequest {
   wire::TabletRequest request;
   RowTest test;
+  // It gets the cells of a read in place of the reply. The read is tried on the loop only if there is a way to undo its visits.
+  CellVisitor* visitor = nullptr;
+  std::function<Status()> undo_visits;
   wire::TabletReply reply;
   Status status;
 };
@@ -37,6 +40,7 @@ class LoopRouter {
   Task<Status> RunBlocking(std::function<Status()> job) { return resources_.RunBlocking(std::move(job)); }
 
  private:
+  Status Read(LocalRequest& local);
   bool TryRead(LocalRequest& local);
   // Returns the indexes of the changes in each request, or none unless this server owns all their tablets.
   std::vector<std::vector<size_t>> GroupIfAllLocal(const Table& table, std::vector<wire::RowChange>& changes,

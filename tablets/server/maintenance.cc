@@ -50,6 +50,7 @@ void Maintenance::EndLoadPeriod() {
 }
 
 Status Maintenance::Maintain(const OpenTablet& open, const CatalogView& view, Duration load_period) {
+  open.tablet->DropExpiredPausedRows();
   if (load_period > Duration(0)) TUSK_TRY(open.tablet->DropExpiredChanges());
   if (const std::optional<std::string> row = ChooseSplit(open, view, load_period)) return Split(open, *row);
   const auto commit = [&](const wire::Checkpoint& checkpoint) { return context_.catalog.Commit(open.id, nullptr, checkpoint); };

@@ -34,13 +34,21 @@ void Scan::Ask(const KeyRange& tablet, wire::ReadRequest* read) const {
   *read->mutable_filter() = filter;
   read->set_reversed(reversed);
   read->set_max_rows(rows_left);
+  *read->mutable_columns() = columns;
+  read->set_part_cells(part_cells);
+  if (paused) *read->mutable_paused() = *paused;
   read->clear_ranges();
   for (const KeyRange& range : cursor.Within(tablet, kRangesPerPage)) range.CopyTo(read->add_ranges());
 }
 
 void Scan::Pass(const wire::ReadRequest& read, const wire::RowPage& page) {
-  cursor.Pass(page.last_row().empty() ? KeyRange::From(read.ranges(reversed ? 0 : read.ranges_size() - 1))
-                                      : KeyRange::Row(page.last_row()));
+  paused = page.has_paused() ? std::optional(page.paused()) : std::nullopt;
+  if (paused) {
+    cursor.Pass(reversed ? KeyRange{page.last_row() + '\0', ""} : KeyRange{"", page.last_row()});
+  } else {
+    cursor.Pass(page.last_row().empty() ? KeyRange::From(read.ranges(reversed ? 0 : read.ranges_size() - 1))
+                                        : KeyRange::Row(page.last_row()));
+  }
   rows_left -= page.row_count();
 }
 

@@ -23,6 +23,10 @@ struct Scan {
   bt::RowFilter filter = {};
   bool reversed = false;
   int64_t rows_left = INT64_MAX;
+  // These are as in a ReadRequest. A paused row is the cursor's next.
+  Repeated<bt::ColumnRange> columns = {};
+  uint64_t part_cells = 0;
+  std::optional<wire::PausedRow> paused = {};
 
   bool done() const { return cursor.done() || rows_left == 0; }
   // Fills in the request for the next page, which this tablet has.
@@ -44,7 +48,7 @@ class Router {
   // Does not block. Null: FindTable must ask the catalog.
   std::shared_ptr<const Table> KnownTable(const std::string& name) const;
 
-  // Returns the next rows of a scan that is not done, perhaps none. Nothing stays open between two pages.
+  // Returns the next rows of a scan that is not done, perhaps none. Only a paused row stays open between two pages.
   Result<wire::RowPage> ReadPage(const Table& table, Scan* scan, const IsCancelled& is_cancelled);
   // Each change is atomic, and has its own result. Changes of one row happen in their order.
   std::vector<wire::ChangeResult> Change(const Table& table, std::vector<wire::RowChange> changes,

@@ -5,7 +5,7 @@
 // iterator, so the file system reports its failures here.
 //
 // Errors: after a failure, the iterator stays invalid even if it seeks again.
-// Thread: the one that has made it.
+// Thread: the one that has made it, or to which it has been moved.
 #pragma once
 
 #include <rocksdb/db.h>
@@ -25,6 +25,9 @@ class CheckedIterator {
 
   // Fails the iterators that the calling thread has.
   static void NoteFailedRead(const Status& failure);
+
+  // The iterator must have been valid on its last thread, and must not have been made under a CacheOnly.
+  void MoveToThisThread() { earlier_failed_reads_ = failed_reads_; }
 
   void SeekToFirst() {
     Move([&] { iterator_->SeekToFirst(); });
@@ -61,7 +64,7 @@ class CheckedIterator {
 
   static inline thread_local uint64_t failed_reads_ = 0;
 
-  const uint64_t earlier_failed_reads_ = failed_reads_;
+  uint64_t earlier_failed_reads_ = failed_reads_;
   std::unique_ptr<rocksdb::Iterator> iterator_;
   bool is_valid_ = false;
   rocksdb::Slice key_, value_;

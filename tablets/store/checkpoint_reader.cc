@@ -1,8 +1,8 @@
 #include "tablets/store/checkpoint_reader.h"
 
 #include "common/base/try.h"
+#include "tablets/store/page_reader.h"
 #include "tablets/store/rocksdb_status.h"
-#include "tablets/store/row_reader.h"
 
 namespace tusk::tablets {
 

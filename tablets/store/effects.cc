@@ -11,6 +11,7 @@
 #include "tablets/model/cell_key.h"
 #include "tablets/model/key_range.h"
 #include "tablets/model/limits.h"
+#include "tablets/model/row_buffer.h"
 #include "tablets/model/row_change.h"
 #include "tablets/model/row_filter.h"
 #include "tablets/model/timestamps.h"
@@ -204,17 +205,19 @@ CheckedIterator Effects::SeekCells(const std::string& prefix) {
 
 Result<bool> Effects::Matches(const wire::RowChange& change) {
   TUSK_ASSIGN(RowFilter filter, CompilePredicate(change, table_, SecureRandom64()));
-  const std::string prefix = RowPrefix(change.row_key());
-  CheckedIterator cells = SeekCells(prefix);
-  TUSK_TRY(cells.status());
-  RowReader reader(table_, now_us_, filter.plan());
-  RowView missing{change.row_key(), {}};
-  RowView* stored = &missing;
-  if (cells.Valid() && cells.key().starts_with(prefix)) {
-    TUSK_ASSIGN(stored, reader.Read(cells));
-    TUSK_TRY(filter.Apply(stored));
-  }
-  if (*test_) return (*test_)(stored);
+  const RowSource read = [&](CellVisitor& visitor) -> Status {
+    const std::string prefix = RowPrefix(change.row_key());
+    CheckedIterator cells = SeekCells(prefix);
+    if (!cells.Valid() || !cells.key().starts_with(prefix)) return cells.status();
+    RowReader reader(table_, now_us_, filter.plan());
+    TUSK_TRY(reader.Read(cells, visitor));
+    return reader.position().shown_cells > 0 ? visitor.EndRow(change.row_key()).status() : OkStatus();
+  };
+  if (*test_) return (*test_)(read);
+  RowBuffer row;
+  TUSK_TRY(read(row));
+  RowView* const stored = row.View();
+  TUSK_TRY(filter.Apply(stored));
   return !stored->cells.empty();
 }
 

@@ -4,8 +4,8 @@
 
 #include "common/base/invariants.h"
 #include "common/base/try.h"
+#include "tablets/store/page_reader.h"
 #include "tablets/store/rocksdb_status.h"
-#include "tablets/store/row_reader.h"
 #include "tablets/store/write_group.h"
 
 namespace tusk::tablets {
@@ -39,9 +39,9 @@ Status Tablet::Execute(const Table& table, const wire::TabletRequest& request, w
   return {Code::kUnimplemented, "this tablet server does not know the operation; run the same version of Tusk on all servers"};
 }
 
-Status Tablet::Read(const Table& table, const wire::ReadRequest& request, wire::RowPage* page) {
+Status Tablet::Read(const Table& table, const wire::ReadRequest& request, wire::RowPage* page, CellVisitor* visitor) {
   if (request.ranges().empty()) return OkStatus();
-  const Status read = ReadPage(store_->database(), table, request, clock_.WallMillis() * 1000, page);
+  const Status read = ReadPage(store_->database(), table, request, clock_.WallMillis() * 1000, page, {&paused_rows_, visitor});
   // This comes second: rows that are still served here cannot have been changed elsewhere during the read.
   TUSK_TRY(CheckServed({request.ranges(0).start(), request.ranges().rbegin()->end()}));
   TUSK_TRY(read);

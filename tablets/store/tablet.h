@@ -17,6 +17,7 @@
 #include "tablets/model/row_change.h"
 #include "tablets/store/cell_store.h"
 #include "tablets/store/change_log.h"
+#include "tablets/store/paused_rows.h"
 #include "tablets/store/row_locks.h"
 #include "tablets/store/write_ahead_log.h"
 
@@ -31,6 +32,9 @@ class Tablet {
 
   // Reads, changes, drops or measures rows.
   Status Execute(const Table& table, const wire::TabletRequest& request, wire::TabletReply* reply, const RowTest& test = nullptr);
+  // The visitor, if there is one, gets the cells in place of the page (page_reader.h). They count only if the read succeeds.
+  Status Read(const Table& table, const wire::ReadRequest& request, wire::RowPage* page, CellVisitor* visitor = nullptr);
+  void DropExpiredPausedRows() { paused_rows_.DropExpired(); }
   // Adds rows of a bulk load, all or none, and returns when they are durable. `source` gives the table as it is at that moment.
   Status Load(const TableSource& source, const wire::LoadRequest& request, const Commit& commit);
 
@@ -75,7 +79,6 @@ class Tablet {
   // No row has this key. Its lock orders the writes of the closed time and of the writers' sequence numbers.
   static constexpr char kNoRow[] = "";
 
-  Status Read(const Table& table, const wire::ReadRequest& request, wire::RowPage* page);
   Status Drop(const Table& table, const KeyRange& rows);
   // All rows must be locked.
   Status ApplyLoad(const TableSource& source, const wire::LoadRequest& request, const std::function<Status()>& apply);
@@ -102,6 +105,7 @@ class Tablet {
   const Clock& clock_;
   RowLocks locks_;
   ChangeLog changes_{store_->database(), clock_};
+  PausedRows paused_rows_{clock_};
 
   mutable std::mutex mutex_;
   std::optional<KeyRange> range_;

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "tablets/hbase/filter_parser.h"
+#include "tablets/hbase/matcher.h"
 #include "tablets/hbase/results.h"
 #include "tablets/hbase/thrift_codec.h"
 #include "tests/fuzz/seeds.h"
@@ -33,17 +34,19 @@ void CheckMessage(std::string_view bytes) {
   CHECK_EQ(EncodeMessage(again.header, again.body.value()), encoded);
 }
 
-// Returns the keys of the rows in a range that pass.
-std::string ScanKeys(Filter& filter, const KeyRange& rows, bool reversed) {
+// Returns the keys of the rows in a range that pass, or nothing if a comparison fails.
+std::optional<std::string> ScanKeys(std::unique_ptr<Filter> filter, const KeyRange& rows, bool reversed) {
+  Matcher matcher({}, std::move(filter));
   std::vector<std::string_view> keys = {"a", "ab", "b", "ba", "c"};
   if (reversed) std::ranges::reverse(keys);
   const std::vector<Cell> stored = ExampleCells();
   std::string passed;
   for (const std::string_view key : keys) {
     if (!rows.Contains(key)) continue;
-    RowView row{key, stored};
-    MadeValues made;
-    ApplyFilter(filter, &row, &made);
+    RowBuffer matches;
+    matcher.SendTo(&matches);
+    if (!VisitRow({key, stored}, matcher).ok()) return std::nullopt;
+    const RowView& row = *matches.View();
     // What is left are stored cells in their order, and one of each column.
     auto rest = stored.begin();
     for (const Cell& cell : row.cells) {
@@ -58,11 +61,11 @@ std::string ScanKeys(Filter& filter, const KeyRange& rows, bool reversed) {
 }
 
 void CheckFilterText(std::string_view text, bool reversed) {
-  const Result<ParsedFilter> parsed = ParseFilter(text, reversed);
+  Result<ParsedFilter> parsed = ParseFilter(text, reversed);
   CHECK(parsed.ok() || parsed.status().code() == Code::kInvalidArgument) << parsed.status();
   if (!parsed.ok()) return;
-  CHECK_EQ(ScanKeys(*parsed->filter, parsed->rows, reversed),
-           ScanKeys(*ParseFilter(text, reversed).value().filter, {}, reversed));
+  const auto of_all_rows = ScanKeys(std::move(ParseFilter(text, reversed).value().filter), {}, reversed);
+  if (of_all_rows) CHECK_EQ(ScanKeys(std::move(parsed->filter), parsed->rows, reversed).value(), *of_all_rows);
 }
 
 }  // namespace

@@ -30,8 +30,10 @@ Status CheckScan(std::string_view bytes) {
   RowView row = ExampleRow();
   for (const KeyRange& range : query.RowsWithin(BoundsOf(scan)))
     CHECK(!range.Contains(row.key) || BoundsOf(scan).Contains(row.key));
-  TUSK_TRY(query.Apply(&row));
-  CHECK_LE(row.cells.size(), ExampleRow().cells.size());
+  RowBuffer matches;
+  query.matcher().SendTo(&matches);
+  TUSK_TRY(VisitRow(row, query.matcher()));
+  CHECK_LE(matches.size(), row.cells.size());
   return OkStatus();
 }
 
@@ -43,8 +45,7 @@ Status CheckMutate(std::string_view bytes) {
   wire::RowChange change;
   TUSK_TRY(AddMutation(*ExampleTable(), request.mutation(), cells, request.nonce_group(), &change));
   TUSK_ASSIGN(const RowTest test, AddCondition(ExampleTable(), request.condition(), &change));
-  RowView row = ExampleRow();
-  return test(&row).status();
+  return test([](CellVisitor& visitor) { return VisitRow(ExampleRow(), visitor).status(); }).status();
 }
 
 Status CheckSchema(std::string_view bytes) {
@@ -95,7 +96,7 @@ std::vector<std::string> tusk::fuzz::Seeds() {
   const std::string calls = Framed(Field(1, Field(1, "ann")) + Field(3, "org.apache.hadoop.hbase.codec.KeyValueCodec")) +
                             Framed("\7" + Field(3, "Get") + "\x20\1\5hello");
   std::string cells;
-  AppendCells(ExampleRow(), &cells);
+  for (const tablets::Cell& cell : ExampleRow().cells) AppendCell(ExampleRow().key, cell, &cells);
   std::vector<std::string> seeds = {
       "0" + preamble + "P" + calls, "0Securi" + preamble + "Q" + Framed("token") + calls,
       "2" + Field(1, Field(2, cells)) + Field(2, Field(1, "ab") + "\x10\2\x40\3") +

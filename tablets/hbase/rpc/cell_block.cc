@@ -39,33 +39,28 @@ Result<KeyValue> TakeKeyValue(std::string_view* block) {
 
 }  // namespace
 
-void AppendCells(const RowView& row, std::string* block) {
-  const auto key_bytes = [&](const Cell& cell) {
-    return kFixedKeyBytes + row.key.size() + cell.family.size() + cell.qualifier.size();
-  };
-  size_t bytes = 0;
-  for (const Cell& cell : row.cells) bytes += 12 + key_bytes(cell) + cell.value.size();
-  block->resize(block->size() + bytes);
-  char* out = block->data() + block->size() - bytes;
+void AppendCell(std::string_view row, const Cell& cell, std::string* block) {
+  const size_t key_bytes = kFixedKeyBytes + row.size() + cell.family.size() + cell.qualifier.size();
+  const size_t before = block->size();
+  block->resize(before + 12 + key_bytes + cell.value.size());
+  char* out = block->data() + before;
   const auto put = [&](std::string_view text) { out = std::ranges::copy(text, out).out; };
   const auto put_number = [&](uint64_t number, size_t width) {
     char big_endian[8];
     PutBigEndian(number, big_endian);
     put({std::end(big_endian) - width, width});
   };
-  for (const Cell& cell : row.cells) {
-    put_number(8 + key_bytes(cell) + cell.value.size(), 4);
-    put_number(key_bytes(cell), 4);
-    put_number(cell.value.size(), 4);
-    put_number(row.key.size(), 2);
-    put(row.key);
-    put_number(cell.family.size(), 1);
-    put(cell.family);
-    put(cell.qualifier);
-    put_number(static_cast<uint64_t>(ToMillis(cell.timestamp)), 8);
-    put_number(KeyValue::kPut, 1);
-    put(cell.value);
-  }
+  put_number(8 + key_bytes + cell.value.size(), 4);
+  put_number(key_bytes, 4);
+  put_number(cell.value.size(), 4);
+  put_number(row.size(), 2);
+  put(row);
+  put_number(cell.family.size(), 1);
+  put(cell.family);
+  put(cell.qualifier);
+  put_number(static_cast<uint64_t>(ToMillis(cell.timestamp)), 8);
+  put_number(KeyValue::kPut, 1);
+  put(cell.value);
 }
 
 Result<std::vector<KeyValue>> TakeCells(const pb::Mutation& mutation, std::string_view* block) {

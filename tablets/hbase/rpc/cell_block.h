@@ -22,7 +22,7 @@ struct KeyValue {
 
 enum class MutationType : uint32_t { kAppend, kIncrement, kPut, kDelete };
 
-void AppendCells(const RowView& row, std::string* block);
+void AppendCell(std::string_view row, const Cell& cell, std::string* block);
 // Returns the cells of a mutation, which has them in itself or at the front of the block.
 Result<std::vector<KeyValue>> TakeCells(const pb::Mutation& mutation, std::string_view* block);
 

@@ -118,7 +118,10 @@ Result<KeyTest> FuzzyTestOf(std::string_view bytes) {
 struct ColumnCountGetFilter final : Filter {
   explicit ColumnCountGetFilter(int64_t columns) : limit(columns) {}
   void BeginRow() override { seen = 0; }
-  Verdict Judge(const Cell&) override { return {++seen <= limit, Skip::kColumn}; }
+  Verdict Judge(const Cell&) override {
+    return ++seen <= limit ? Verdict{true, Skip::kColumn} : Verdict{false, Skip::kColumn, {}, {Skip::kFamily}};
+  }
+  bool RemembersCells() const override { return true; }
 
   const int64_t limit;
   int64_t seen = 0;
@@ -134,6 +137,7 @@ struct ColumnsFromFilter final : Filter {
     ++taken;
     return {true, Skip::kColumn};
   }
+  bool RemembersCells() const override { return true; }
 
   const std::string first;
   const int64_t limit;

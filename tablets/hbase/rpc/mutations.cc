@@ -75,6 +75,17 @@ bool ChangesColumnOf(const bt::Mutation& mutation, const bt::ReadModifyWriteRule
   return mutation.has_delete_from_row() || mutation.delete_from_family().family_name() == rule.family_name();
 }
 
+// Keeps the first cell that matches a condition.
+struct FirstMatch final : CellVisitor {
+  Result<CellStep> Visit(std::string_view key, const Cell& cell) override {
+    TUSK_TRY(row.Add(key, cell));
+    return CellStep{Skip::kRow};
+  }
+  Result<bool> EndRow(std::string_view) override { return false; }
+
+  RowBuffer row;
+};
+
 // No value stands for a column that is missing or empty. Unlike in a filter, the given value is the left side of the operator.
 Result<bool> HoldsForValue(const pb::Condition& condition, const RowView& row) {
   TUSK_ASSIGN(const std::string_view operation, OperatorOf(condition.operation()));
@@ -133,7 +144,7 @@ Status RepeatedColumns::Check(const pb::Mutation& mutation, std::span<const KeyV
     if (!has_rules && (cell.type != KeyValue::kDeleteVersion || cell.timestamp_ms != kLatestMillis)) continue;
     const auto [earlier, is_new] = changed_by_.try_emplace({cell.row, cell.family, cell.qualifier}, &mutation);
     if (!is_new && (has_rules || earlier->second != &mutation))
-      return NotSupported("a second increment, append or deletion of the newest version of one column in one call");
+      return NotSupported("a second increment, append or deletion of the newest version of one column in one atomic change");
   }
   return OkStatus();
 }
@@ -149,14 +160,18 @@ Result<RowTest> AddCondition(const std::shared_ptr<const Table>& table, const pb
     get.add_columns()->set_family(condition.family());
     get.mutable_columns(0)->add_qualifiers(condition.qualifier());
   }
-  TUSK_ASSIGN(const Query checked, Query::Of(*table, get));
+  TUSK_TRY(Query::Of(*table, get));
   change->set_is_conditional(true);
-  *change->mutable_predicate() = checked.TabletFilter();
-  return RowTest([table, get, &condition](RowView* row) -> Result<bool> {
+  change->set_has_long_predicate(true);
+  if (!condition.has_filter())
+    ColumnName{condition.family(), condition.qualifier()}.CopyTo(change->mutable_predicate()->mutable_column_range_filter());
+  return RowTest([table, get, &condition](const RowSource& read) -> Result<bool> {
     TUSK_ASSIGN(Query query, Query::Of(*table, get));
-    TUSK_TRY(query.Apply(row));
-    if (condition.has_filter()) return !row->cells.empty();
-    return HoldsForValue(condition, *row);
+    FirstMatch first;
+    query.matcher().SendTo(&first);
+    TUSK_TRY(read(query.matcher()));
+    if (condition.has_filter()) return first.row.size() > 0;
+    return HoldsForValue(condition, *first.row.View());
   });
 }
 

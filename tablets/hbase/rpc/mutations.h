@@ -18,7 +18,7 @@ Status AddMutation(const Table& table, const pb::Mutation& mutation, std::span<c
                    wire::RowChange* change);
 // Is called after all of a RowMutations have been added.
 Status ArrangeAtomicChange(wire::RowChange* change);
-// Refuses the calls of which HBase loses a change: those that increment or append to a column twice, and those in which two Deletes
+// Refuses the atomic changes of which HBase loses a part: those that increment or append to a column twice, and those in which two Deletes
 // name the newest version of a column. It points into the cells.
 class RepeatedColumns {
  public:

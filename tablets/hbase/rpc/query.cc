@@ -1,11 +1,7 @@
 #include "tablets/hbase/rpc/query.h"
 
-#include <algorithm>
-
 #include "common/base/try.h"
-#include "tablets/hbase/milliseconds.h"
 #include "tablets/hbase/rpc/exceptions.h"
-#include "tablets/hbase/rpc/schema_attributes.h"
 
 namespace tusk::tablets::hbase {
 
@@ -24,17 +20,9 @@ Result<Query> Query::Make(const Table& table, const Read& read, bool reversed) {
   TUSK_TRY(CheckAttributes(read.attributes()));
   if (read.query_metrics()) return NotSupported("setQueryMetricsEnabled");
   if (read.max_versions() < 1) return InvalidArgument("the read asks for no version; ask for at least one");
-  Query query;
-  query.versions_ = static_cast<size_t>(read.max_versions());
-  query.family_offset_ = read.store_offset();
-  query.family_limit_ = read.store_limit();
-  query.times_ = read.time_range();
-  for (const pb::FamilyTimeRange& own : read.family_time_ranges()) query.times_of_families_[own.family()] = own.range();
+  DecodedFilter decoded;
   if (read.has_filter()) {
-    TUSK_ASSIGN(query.decoded_, DecodeFilter(read.filter(), reversed));
-  } else if (!query.times_of_families_.empty()) {
-    // It passes every cell, and has the versions counted after the time ranges.
-    query.decoded_.filter = std::make_unique<Filter>();
+    TUSK_ASSIGN(decoded, DecodeFilter(read.filter(), reversed));
   }
   std::vector<std::string> columns;
   std::set<std::string_view> whole_families;
@@ -45,12 +33,15 @@ Result<Query> Query::Make(const Table& table, const Read& read, bool reversed) {
   }
   if (whole_families.size() < table.record().families().size() || !columns.empty())
     columns.insert(columns.end(), whole_families.begin(), whole_families.end());
-  TUSK_ASSIGN(query.selection_, Selection::Make(table, {columns.begin(), columns.end()},
-                                                query.times_of_families_.empty() ? query.times_.to() : kLatestMillis,
-                                                query.has_filter() ? Selection::kAllVersions : read.max_versions()));
-  // A scan's metrics count the rows without such a qualifier too.
-  if (query.has_filter() && AttributeOr(read.attributes(), "scan.attributes.metrics.enable", "").empty())
-    query.selection_.NarrowTo(table, query.decoded_.filter->Qualifiers());
+  const auto times = [](const pb::TimeRange& range) { return TimeRange{range.from(), range.to()}; };
+  TUSK_ASSIGN(Selection selection,
+              Selection::Make(table, {columns.begin(), columns.end()}, times(read.time_range()), read.max_versions()));
+  for (const pb::FamilyTimeRange& own : read.family_time_ranges()) selection.times_of_families[own.family()] = times(own.range());
+  selection.family_offset = read.store_offset();
+  if (read.store_limit() >= 0) selection.family_limit = read.store_limit();
+  Query query(std::move(selection), std::move(decoded));
+  if (read.has_filter()) query.encoded_filter_ = read.filter();
+  query.reversed_ = reversed;
   query.bypasses_cache_ = !read.cache_blocks();
   return query;
 }
@@ -64,36 +55,24 @@ Result<Query> Query::Of(const Table& table, const pb::Scan& scan) { return Make(
 
 std::vector<KeyRange> Query::RowsWithin(const KeyRange& bounds) const {
   std::vector<KeyRange> parts;
-  for (const KeyRange& rows : decoded_.rows) {
+  for (const KeyRange& rows : rows_) {
     if (KeyRange part = rows.Intersect(bounds); !part.empty()) parts.push_back(std::move(part));
   }
   return parts;
 }
 
-void Query::KeepPageOfEachFamily(RowView* row) const {
-  std::string_view family;
-  int64_t position = 0;
-  std::erase_if(row->cells, [&](const Cell& cell) {
-    position = std::exchange(family, cell.family) == cell.family ? position + 1 : 0;
-    return position < family_offset_ || (family_limit_ >= 0 && position >= family_offset_ + family_limit_);
-  });
+void Query::Ask(wire::ReadRequest* read) const {
+  *read->mutable_filter() = matcher_.selection().VersionFilter(encoded_filter_.has_value());
+  *read->mutable_columns() = matcher_.selection().Columns();
+  read->set_bypasses_cache(bypasses_cache_);
 }
 
-Status Query::Apply(RowView* row) {
-  selection_.RemoveOtherColumns(row);
-  if (times_.from() > 0 || !times_of_families_.empty()) {
-    std::erase_if(row->cells, [this](const Cell& cell) {
-      const auto own = times_of_families_.find(cell.family);
-      const pb::TimeRange& range = own == times_of_families_.end() ? times_ : own->second;
-      return ToMillis(cell.timestamp) < range.from() || ToMillis(cell.timestamp) >= range.to();
-    });
+Status Query::Restart() {
+  DecodedFilter decoded;
+  if (encoded_filter_) {
+    TUSK_ASSIGN(decoded, DecodeFilter(*encoded_filter_, reversed_));
   }
-  if (has_filter()) {
-    made_.clear();
-    ApplyFilter(*decoded_.filter, row, &made_, versions_);
-    if (decoded_.filter->failure != nullptr && !decoded_.filter->failure->ok()) return *decoded_.filter->failure;
-  }
-  if (family_offset_ > 0 || family_limit_ >= 0) KeepPageOfEachFamily(row);
+  matcher_.Restart(std::move(decoded.filter));
   return OkStatus();
 }
 

@@ -1,12 +1,10 @@
-// What a Get or a Scan returns of each row. The tablet applies one part, as a filter of Bigtable, and Apply does the rest.
+// What a Get or a Scan asks of each row.
 //
-// Thread: one at a time. A query with a filter keeps state from row to row.
+// Thread: one at a time.
 #pragma once
 
-#include <map>
-
+#include "tablets/hbase/matcher.h"
 #include "tablets/hbase/rpc/filters.h"
-#include "tablets/hbase/selection.h"
 
 namespace tusk::tablets::hbase {
 
@@ -18,28 +16,25 @@ class Query {
   static Result<Query> Of(const Table& table, const pb::Get& get);
   static Result<Query> Of(const Table& table, const pb::Scan& scan);
 
-  bt::RowFilter TabletFilter() const { return selection_.ToFilter(); }
+  // Fills in which cells of a row the tablet reads, and how.
+  void Ask(wire::ReadRequest* read) const;
   // Returns the parts of `bounds` that need to be read, in ascending order.
   std::vector<KeyRange> RowsWithin(const KeyRange& bounds) const;
-  // The cells are valid until the next call.
-  Status Apply(RowView* row);
-  bool has_filter() const { return decoded_.filter != nullptr; }
-  bool bypasses_cache() const { return bypasses_cache_; }
-  bool IsDone() const { return has_filter() && decoded_.filter->IsDone(); }
+  Matcher& matcher() { return matcher_; }
+  const Matcher& matcher() const { return matcher_; }
+  // Makes the matcher forget all rows that it has seen.
+  Status Restart();
 
  private:
+  Query(Selection selection, DecodedFilter filter)
+      : matcher_(std::move(selection), std::move(filter.filter)), rows_(std::move(filter.rows)) {}
   template <class Read>
   static Result<Query> Make(const Table& table, const Read& read, bool reversed);
-  void KeepPageOfEachFamily(RowView* row) const;
 
-  Selection selection_;
-  pb::TimeRange times_;
-  std::map<std::string, pb::TimeRange, std::less<>> times_of_families_;
-  DecodedFilter decoded_;
-  size_t versions_ = 1;
-  int64_t family_offset_ = 0, family_limit_ = -1;
-  bool bypasses_cache_ = false;
-  MadeValues made_;
+  Matcher matcher_;
+  std::vector<KeyRange> rows_;
+  std::optional<pb::Pair> encoded_filter_;
+  bool reversed_ = false, bypasses_cache_ = false;
 };
 
 // The rows between a scan's start and stop.

@@ -14,7 +14,7 @@ constexpr int kGetsPerTurn = 64;
 
 void AddRowResult(const RowView& row, RpcCall* call, pb::RowResult* result) {
   result->set_cell_count(static_cast<int32_t>(row.cells.size()));
-  AppendCells(row, &call->reply_cells);
+  for (const Cell& cell : row.cells) AppendCell(row.key, cell, &call->reply_cells);
 }
 
 Result<std::string> ReadMetaRow(Services& services, const Caller& caller, const std::string& row) {
@@ -25,25 +25,54 @@ Result<std::string> ReadMetaRow(Services& services, const Caller& caller, const 
   return meta.done() ? "" : meta.Next();
 }
 
-Task<Status> ReadRow(Services* services, RpcCall* call, const Region* region, const pb::Get* get, pb::RowResult* result) {
+// Adds the cells of a Get to its reply, or only finds out whether there is one.
+struct GetResult final : CellVisitor {
+  GetResult(std::string* reply_cells, bool needs_cells) : block(*reply_cells), wants_cells(needs_cells) {}
+
+  Result<CellStep> Visit(std::string_view row, const Cell& cell) override {
+    ++cells;
+    if (!wants_cells) return CellStep{Skip::kRow};
+    AppendCell(row, cell, &block);
+    return CellStep();
+  }
+  Result<bool> EndRow(std::string_view) override { return false; }
+  void Clear() {
+    block.resize(start);
+    cells = 0;
+  }
+
+  std::string& block;
+  const size_t start = block.size();
+  const bool wants_cells;
+  int32_t cells = 0;
+};
+
+Task<Status> VisitRowOfGet(Services* services, RpcCall* call, const Region* region, const pb::Get* get, GetResult* found) {
   if (get->row().empty()) co_return CheckRowKey(get->row());
   TUSK_CO_ASSIGN(Query query, Query::Of(*region->table, *get));
-  LocalRequest local;
+  query.matcher().SendTo(found);
   if (region->is_meta()) {
-    TUSK_CO_ASSIGN(*local.reply.mutable_page()->mutable_rows(), ReadMetaRow(*services, call->caller, get->row()));
-  } else {
-    local.request.set_tablet(region->tablet->id);
-    KeyRange::Row(get->row()).CopyTo(local.request.mutable_read()->add_ranges());
-    *local.request.mutable_read()->mutable_filter() = query.TabletFilter();
-    local.request.mutable_read()->set_bypasses_cache(query.bypasses_cache());
-    TUSK_CO_TRY(co_await services->router.ExecuteHere(&local));
+    TUSK_CO_ASSIGN(const std::string page, ReadMetaRow(*services, call->caller, get->row()));
+    co_return ForEachRow(page, [&](const RowView& row) { return VisitRow(row, query.matcher()).status(); });
   }
-  if (get->existence_only()) result->set_exists(false);
-  co_return ForEachRow(local.reply.page().rows(), [&](RowView row) {
-    TUSK_TRY(query.Apply(&row));
-    get->existence_only() ? result->set_exists(!row.cells.empty()) : AddRowResult(row, call, result);
-    return OkStatus();
-  });
+  LocalRequest local;
+  local.request.set_tablet(region->tablet->id);
+  KeyRange::Row(get->row()).CopyTo(local.request.mutable_read()->add_ranges());
+  query.Ask(local.request.mutable_read());
+  local.visitor = &query.matcher();
+  local.undo_visits = [&] {
+    found->Clear();
+    return query.Restart();
+  };
+  co_return co_await services->router.ExecuteHere(&local);
+}
+
+Task<Status> ReadRow(Services* services, RpcCall* call, const Region* region, const pb::Get* get, pb::RowResult* result) {
+  GetResult found(&call->reply_cells, !get->existence_only());
+  Status read = co_await VisitRowOfGet(services, call, region, get, &found);
+  if (!read.ok()) found.Clear();
+  get->existence_only() ? result->set_exists(found.cells > 0) : result->set_cell_count(found.cells);
+  co_return read;
 }
 
 Task<Status> ServeGet(Services* services, RpcCall* call) {
@@ -101,9 +130,9 @@ class Batch {
       for (const pb::Action& action : group.actions()) {
         TUSK_CO_ASSIGN(cells_[&action], TakeCells(action.mutation(), &cells));
       }
-      const bool writes = IsAtomic(group) || std::ranges::any_of(group.actions(), &pb::Action::has_mutation);
+      const bool reads = !IsAtomic(group) && std::ranges::any_of(group.actions(), &pb::Action::has_get);
       regions_.push_back(
-          services_.FindRegion(call_.caller, group.region().name(), writes ? Permission::kWrite : Permission::kRead));
+          services_.FindRegion(call_.caller, group.region().name(), reads ? Permission::kRead : Permission::kWrite));
       pb::RegionActionResult& result = *response_.add_regions();
       if (!regions_.back().ok()) SetException(regions_.back().status(), result.mutable_exception());
     }
@@ -153,9 +182,10 @@ class Batch {
 
   Status AddChange(const pb::RegionAction& group, BatchStep& step) {
     const Region& region = RegionOf(step);
+    if (region.is_meta()) return NotSupported("changing hbase:meta");
+    TUSK_TRY(CheckPermission(call_.caller, region.table->record(), Permission::kWrite));
     wire::RowChange change;
-    RepeatedColumns own;
-    RepeatedColumns& repeated = IsPlainWrite(group, group.actions(step.action)) ? plain_deletions_[step.group] : own;
+    RepeatedColumns repeated;
     for (int i = step.action; i < (step.is_atomic ? group.actions_size() : step.action + 1); ++i) {
       const pb::Action& action = group.actions(i);
       if (!action.has_mutation()) return NotSupported(action.has_get() ? "a Get in an atomic change" : "a call of a coprocessor");
@@ -218,12 +248,35 @@ class Batch {
     if (!read.ok()) SetException(read, result.mutable_exception());
   }
 
+  // Changes can be too large together, such as deletions of many wide rows. None of them has been made then.
+  Task<void> ChangeOneByOne(LocalRequest* shared) {
+    shared->reply.Clear();
+    shared->status = OkStatus();
+    // After a failure that the client will retry, no later change may overtake that one.
+    Status stopped;
+    for (wire::RowChange& change : *shared->request.mutable_change()->mutable_changes()) {
+      LocalRequest alone;
+      alone.request.set_tablet(shared->request.tablet());
+      alone.request.mutable_change()->add_changes()->Swap(&change);
+      if (stopped.ok() && call_.IsCancelled()) stopped = DeadlineExceeded("the call's time is over");
+      alone.status = stopped;
+      if (stopped.ok()) co_await services_.router.ChangeHere(std::span(&alone, 1));
+      if (alone.status.code() != Code::kInvalidArgument) stopped = alone.status;
+      wire::ChangeResult& result = *shared->reply.add_results();
+      alone.status.ok() ? result.Swap(alone.reply.mutable_results(0)) : SetFailure(alone.status, result.mutable_failure());
+    }
+  }
+
   Task<void> FinishPhase() {
     // The client may have sent the batch again, and gone on to later writes.
     if (call_.IsCancelled()) {
       for (LocalRequest& write : writes_) write.status = DeadlineExceeded("the call's time is over");
     } else {
       co_await services_.router.ChangeHere(writes_);
+    }
+    for (LocalRequest& write : writes_) {
+      if (write.status.code() == Code::kInvalidArgument && write.request.change().changes_size() > 1)
+        co_await ChangeOneByOne(&write);
     }
     for (BatchStep& step : steps_) {
       if (step.is_atomic || !request_.regions(step.group).actions(step.action).has_get()) {
@@ -235,7 +288,6 @@ class Batch {
     steps_.clear();
     writes_.clear();
     plain_writes_.clear();
-    plain_deletions_.clear();
     has_only_plain_writes_.clear();
   }
 
@@ -246,11 +298,10 @@ class Batch {
   std::vector<Result<Region>> regions_;
   pb::MultiResponse response_;
 
-  // The rest belongs to the present phase. The maps are by tablet, by region and by row.
+  // The rest belongs to the present phase. The maps are by tablet and by row.
   std::vector<BatchStep> steps_;
   std::vector<LocalRequest> writes_;
   std::map<std::string, size_t> plain_writes_;
-  std::map<int, RepeatedColumns> plain_deletions_;
   std::unordered_map<std::string_view, bool> has_only_plain_writes_;
 };
 

@@ -2,18 +2,20 @@
 #include <algorithm>
 
 #include "common/base/random.h"
-#include "tablets/hbase/rpc/cell_block.h"
+#include "tablets/hbase/rpc/scan_reply.h"
 #include "tablets/hbase/rpc/services.h"
 
 namespace tusk::tablets::hbase {
 
 struct RegionScanner {
-  bool done() const { return query.IsDone() || (meta ? meta->done() : rows.done()); }
+  bool done() const { return !rows.paused && (query.matcher().IsDone() || (meta ? meta->done() : rows.done())); }
 
   std::string user, region;
   Query query;
   Scan rows;
   std::optional<MetaScan> meta{};
+  UnfinishedRow row{};
+  bool has_read = false;
   size_t batch = SIZE_MAX, max_reply_bytes = 0;
   bool wants_cursor = false, excludes_later_regions = false;
   uint64_t next_call = 0;
@@ -33,7 +35,7 @@ Result<std::shared_ptr<RegionScanner>> OpenRegionScanner(Services& services, con
   TUSK_ASSIGN(const Region region, services.FindRegion(caller, request.region().name(), Permission::kRead));
   TUSK_ASSIGN(Query query, Query::Of(*region.table, scan));
   const KeyRange bounds = region.is_meta() ? KeyRange() : BoundsOf(scan).Intersect(region.tablet->range);
-  Scan rows{RangeCursor(query.RowsWithin(bounds), scan.reversed()), query.TabletFilter(), scan.reversed()};
+  Scan rows{RangeCursor(query.RowsWithin(bounds), scan.reversed()), {}, scan.reversed()};
   auto scanner =
       std::make_shared<RegionScanner>(RegionScanner{caller.user, request.region().name(), std::move(query), std::move(rows)});
   if (scan.batch() > 0) scanner->batch = static_cast<size_t>(scan.batch());
@@ -74,85 +76,80 @@ void KeepScanner(Services& services, uint64_t id, std::shared_ptr<RegionScanner>
   services.scanners[id] = std::move(scanner);
 }
 
-// Fills one reply. The scanner moves past exactly the rows that its filter has seen, so no page is kept between calls.
+ReplyLimits LimitsOfReply(const RegionScanner& scanner, const pb::ScanRequest& request) {
+  return {.batch = scanner.batch,
+          .results = request.has_number_of_rows() ? request.number_of_rows()
+                     : request.close_scanner()    ? 0
+                                                  : 1,
+          .rows = request.limit_of_rows() > 0 ? request.limit_of_rows() : INT64_MAX,
+          .bytes = scanner.max_reply_bytes,
+          .allows_parts = request.handles_partials() && !scanner.query.matcher().needs_whole_row()};
+}
+
+// Fills one reply. The scanner moves past exactly the cells that its filter has seen, so no page is kept between calls.
 class ScanStep {
  public:
   ScanStep(Services& services, RpcCall& call, RegionScanner& scanner, const pb::ScanRequest& request, pb::ScanResponse& response)
-      : services_(services), call_(call), scanner_(scanner), request_(request), response_(response) {
-    wanted_results_ = request.has_number_of_rows() ? request.number_of_rows() : request.close_scanner() ? 0 : 1;
-  }
+      : services_(services), call_(call), scanner_(scanner), request_(request), response_(response) {}
 
   Task<Status> Run() {
     const TimePoint began = Clock::System().Now(),
                     heartbeat = began + std::min<Duration>(kHeartbeatInterval, (call_.deadline - began) / 2);
-    for (int pages = 0; !IsFull() && !scanner_.done(); ++pages) {
+    matcher_.SendTo(&reply_);
+    for (int pages = 0; !reply_.IsFull() && !scanner_.done(); ++pages) {
       if (pages > 0 && request_.handles_heartbeats() && Clock::System().Now() >= heartbeat) break;
       if (pages > 0) co_await serve::Yield();
       if (call_.IsCancelled()) co_return Cancelled("the client has stopped waiting");
       TUSK_CO_TRY(co_await ReadPage());
     }
     Describe();
+    scanner_.row = reply_.Finish();
     co_return OkStatus();
   }
 
  private:
-  bool HasLimit() const { return request_.limit_of_rows() > 0; }
-  int64_t RowsWanted() const {
-    return std::min(wanted_results_ - response_.cells_per_result_size(),
-                    HasLimit() ? request_.limit_of_rows() - returned_ : INT64_MAX);
-  }
-  bool IsFull() const { return RowsWanted() <= 0 || call_.reply_cells.size() >= scanner_.max_reply_bytes; }
-
-  Status AddRow(const RowView& stored) {
-    ++seen_;
-    last_row_ = stored.key;
-    row_ = stored;
-    TUSK_TRY(scanner_.query.Apply(&row_));
-    if (!row_.cells.empty()) ++returned_;
-    // HBase's client counts a row that ends with a short batch twice, and then returns too few rows or too many.
-    if (returned_ < request_.limit_of_rows() && row_.cells.size() > scanner_.batch && row_.cells.size() % scanner_.batch != 0)
-      return NotSupported("setLimit with a setBatch that divides a row");
-    AppendCells(row_, &call_.reply_cells);
-    for (size_t left = row_.cells.size(); left > 0; left -= std::min(left, scanner_.batch)) {
-      response_.add_cells_per_result(static_cast<uint32_t>(std::min(left, scanner_.batch)));
-      response_.add_is_partial(left > scanner_.batch);
-    }
-    return OkStatus();
+  Status ReadMetaPage() {
+    return ForEachRow(scanner_.meta->Next(), [this](const RowView& row) { return VisitRow(row, matcher_).status(); });
   }
 
   Task<Status> ReadPage() {
-    bool has_unseen_rows = false;
-    const auto add = [&](const RowView& row) {
-      has_unseen_rows = IsFull() || scanner_.query.IsDone();
-      return has_unseen_rows ? OkStatus() : AddRow(row);
-    };
-    if (scanner_.meta) co_return ForEachRow(scanner_.meta->Next(), add);
+    if (scanner_.meta) co_return ReadMetaPage();
     TUSK_CO_ASSIGN(const Region region, services_.FindRegion(call_.caller, scanner_.region, Permission::kRead));
     LocalRequest local;
     local.request.set_tablet(region.tablet->id);
-    scanner_.rows.Ask(region.tablet->range, local.request.mutable_read());
-    local.request.mutable_read()->set_bypasses_cache(scanner_.query.bypasses_cache());
-    // Pages grow while the rows that they bring are filtered out.
-    local.request.mutable_read()->set_max_rows(RowsWanted() + seen_ - returned_);
+    wire::ReadRequest& read = *local.request.mutable_read();
+    scanner_.rows.Ask(region.tablet->range, &read);
+    scanner_.query.Ask(&read);
+    local.visitor = &matcher_;
+    // A filter can go back only to the start of its scan.
+    if (!scanner_.rows.paused && (matcher_.filter() == nullptr || !scanner_.has_read)) {
+      local.undo_visits = [this, mark = reply_.mark()] {
+        reply_.Rewind(mark);
+        return scanner_.query.Restart();
+      };
+    }
+    scanner_.has_read = true;
     TUSK_CO_TRY(co_await services_.router.ExecuteHere(&local));
-    wire::RowPage& page = *local.reply.mutable_page();
-    if (!scanner_.query.has_filter()) call_.reply_cells.reserve(call_.reply_cells.size() + page.rows().size() * 3 / 2);
-    TUSK_CO_TRY(ForEachRow(page.rows(), add));
-    if (has_unseen_rows) page.set_last_row(last_row_);
+    const wire::RowPage& page = local.reply.page();
+    if (read.has_paused() && !page.is_resumed())
+      co_return NotFound(
+          "UnknownScannerException: the scanner has paused too long within a row, or has made room for newer ones");
     if (!page.last_row().empty()) last_row_ = page.last_row();
-    scanner_.rows.Pass(local.request.read(), page);
+    scanner_.rows.Pass(read, page);
     co_return OkStatus();
   }
 
   void Describe() {
+    const int64_t seen = reply_.seen_rows(), returned = reply_.returned_rows();
+    const bool is_at_limit = request_.limit_of_rows() > 0 && returned >= request_.limit_of_rows();
     // As in HBase, a filter that is done ends the scan of later regions only if this reply has no rows.
-    const bool is_filter_done = scanner_.query.IsDone() || (scanner_.excludes_later_regions && scanner_.done());
-    response_.set_more_results(!(HasLimit() && returned_ >= request_.limit_of_rows()) && !(is_filter_done && returned_ == 0));
+    const bool is_filter_done = scanner_.done() && (matcher_.IsDone() || scanner_.excludes_later_regions);
+    response_.set_more_results(!is_at_limit && !(is_filter_done && returned == 0));
     response_.set_more_results_in_region(!scanner_.done());
-    response_.set_is_heartbeat(!scanner_.done() && !IsFull());
+    response_.set_is_heartbeat(!scanner_.done() && !reply_.IsFull());
     if (response_.is_heartbeat() && scanner_.wants_cursor && !last_row_.empty()) response_.mutable_cursor()->set_text(last_row_);
     if (!request_.track_metrics()) return;
-    for (const auto& [name, value] : {std::pair("ROWS_SCANNED", seen_), std::pair("ROWS_FILTERED", seen_ - returned_)}) {
+    for (const auto& [name, value] : {std::pair("ROWS_SCANNED", seen), std::pair("ROWS_FILTERED", seen - returned)}) {
       pb::Metric& metric = *response_.mutable_metrics()->add_metrics();
       metric.set_name(name);
       metric.set_value(value);
@@ -164,8 +161,8 @@ class ScanStep {
   RegionScanner& scanner_;
   const pb::ScanRequest& request_;
   pb::ScanResponse& response_;
-  int64_t wanted_results_ = 0, seen_ = 0, returned_ = 0;
-  RowView row_;
+  Matcher& matcher_ = scanner_.query.matcher();
+  ScanReply reply_{LimitsOfReply(scanner_, request_), std::move(scanner_.row), &response_, &call_.reply_cells};
   std::string last_row_;
 };
 
@@ -186,8 +183,8 @@ Task<Status> ServeScan(Services* services, RpcCall* call) {
   if (request.has_next_call_seq() && request.next_call_seq() != scanner->next_call)
     co_return FailedPrecondition("OutOfOrderScannerNextException: an earlier reply of this scanner has not arrived");
   if (request.has_next_call_seq()) ++scanner->next_call;
-  ScanStep step(*services, *call, *scanner, request, response);
   if (!request.renew()) {
+    ScanStep step(*services, *call, *scanner, request, response);
     TUSK_CO_TRY(co_await step.Run());
   }
   if (request.renew() || (response.more_results() && response.more_results_in_region() && !request.close_scanner()))

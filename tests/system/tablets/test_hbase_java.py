@@ -110,6 +110,24 @@ class Administration(Case):
         self.assertEqual([ask("regions t"), ask("scan t 0"), ask("fill t 5"), ask("scan t 5")], ["1", "0", "done", "5"])
 
 
+@pytest.mark.ci
+class Rows(Case):
+    def setUp(self):
+        cluster = self.enterContext(LocalCluster(*apache_hbase.PORT_FLAGS, nodes=1))
+        self.ask = self.client(apache_hbase.configuration_for(cluster))
+        self.assert_done(self.ask, "create t")
+
+    def test_a_row_of_300_mb_is_read_in_parts_as_of_one_moment(self):
+        self.assert_done(self.ask, "fill-row t 30000")
+        self.assertEqual(self.ask("row-in-batches t 30000"), "30000 30 0")
+        self.assertRegex(self.ask("row-in-parts t 30000"), r"^30000 \d{3} 0$")
+        self.assertIn("256 MiB", self.ask("get-row t"))
+
+    def test_a_batch_can_delete_the_newest_version_of_a_column_twice(self):
+        self.assert_done(self.ask, "put-and-delete-twice t")
+        self.assertEqual(self.ask("get-row t"), "0")
+
+
 class Secured(Case):
     def test_users_log_in_and_get_only_their_own_tables(self):
         realm = self.enterContext(KerberosRealm())

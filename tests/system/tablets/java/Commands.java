@@ -37,6 +37,30 @@ public final class Commands {
     return seen;
   }
 
+  /** Gives the row F so many columns of 10,000 bytes. */
+  private static void fillRow(Table table, int columns) throws IOException {
+    for (int first = 0; first < columns; first += 100) {
+      Put put = new Put(F);
+      for (int i = first; i < first + 100; ++i) put.addColumn(F, Bytes.toBytes(i), new byte[10_000]);
+      table.put(put);
+    }
+  }
+
+  /** Changes the last column after the first result, and returns the numbers of cells, of results and of changed cells. */
+  private static String scanRow(Table table, Scan scan, int columns) throws IOException {
+    int cells = 0, results = 0, changed = 0;
+    byte[] last = Bytes.toBytes(columns - 1);
+    for (Result part : table.getScanner(scan)) {
+      if (results++ == 0) table.put(new Put(F).addColumn(F, last, Bytes.toBytes(-1)));
+      for (Cell cell : part.rawCells()) {
+        if (Bytes.toInt(CellUtil.cloneQualifier(cell)) != cells++) throw new IOException("cell " + cells + " is " + cell);
+        if (cell.getValueLength() != 10_000) ++changed;
+      }
+    }
+    table.put(new Put(F).addColumn(F, last, new byte[10_000]));
+    return cells + " " + results + " " + changed;
+  }
+
   private static Object run(Connection connection, String[] words) throws Exception {
     TableName name = TableName.valueOf(words[1]);
     Table table = connection.getTable(name);
@@ -79,6 +103,15 @@ public final class Commands {
             rows.mutate(new Put(Bytes.toBytes(i)).addColumn(F, F, value));
           }
         }
+      }
+      case "fill-row" -> fillRow(table, number);
+      case "get-row" -> { return table.get(new Get(F)).size(); }
+      case "row-in-batches" -> { return scanRow(table, new Scan().setBatch(1000), number); }
+      case "row-in-parts" -> { return scanRow(table, new Scan().setAllowPartialResults(true).setReversed(true), number); }
+      case "put-and-delete-twice" -> {
+        Put put = new Put(F).addColumn(F, F, F);
+        Delete delete = new Delete(F).addColumn(F, F);
+        table.batch(List.of(put, delete, put, delete), new Object[4]);
       }
       case "keep-counting" -> WORKERS.add(POOL.submit(() -> count(table, number)));
       case "keep-scanning" -> WORKERS.add(POOL.submit(() -> {

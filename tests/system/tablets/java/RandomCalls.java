@@ -50,13 +50,23 @@ public final class RandomCalls {
     };
   }
 
+  /** These judge each column by its name, and seek. */
+  private static Filter columnFilter(int depth) {
+    return switch (random.nextInt(depth < 2 ? 7 : 4)) {
+      case 0 -> new ColumnPrefixFilter(qualifier());
+      case 1 -> new MultipleColumnPrefixFilter(new byte[][] {bytes("p"), bytes(pick("q", "r", "t"))});
+      case 2 -> new ColumnRangeFilter(oneIn(3) ? null : bytes("p"), oneIn(2), oneIn(3) ? null : bytes("q"), oneIn(2));
+      case 3 -> new QualifierFilter(operator(), comparator(qualifier()));
+      default -> new FilterList(pick(FilterList.Operator.values()), columnFilter(depth + 1), columnFilter(depth + 1));
+    };
+  }
+
   private static Filter filter() {
-    return switch (random.nextInt(20)) {
+    return switch (random.nextInt(21)) {
       // HBase 2.6.4 reads beyond a key that is shorter than the prefix.
       case 0 -> new PrefixFilter(Arrays.copyOf(row(), 1));
-      case 1 -> new ColumnPrefixFilter(qualifier());
-      case 2 -> new MultipleColumnPrefixFilter(new byte[][] {bytes("p"), bytes(pick("q", "r", "t"))});
-      case 3 -> new ColumnRangeFilter(oneIn(3) ? null : bytes("p"), oneIn(2), oneIn(3) ? null : bytes("q"), oneIn(2));
+      case 1, 2, 3 -> columnFilter(0);
+      case 15 -> new FilterList(columnFilter(0), oneIn(2) ? new ColumnPaginationFilter(2, random.nextInt(2)) : new ColumnPaginationFilter(2, qualifier()));
       case 4 -> new ColumnPaginationFilter(random.nextInt(4), random.nextInt(4));
       case 5 -> new ColumnPaginationFilter(random.nextInt(4), qualifier());
       case 6 -> new FilterList(new FirstKeyOnlyFilter(), new KeyOnlyFilter(oneIn(2)));
@@ -105,6 +115,11 @@ public final class RandomCalls {
     if (oneIn(10)) get.setColumnFamilyTimeRange(family(), 0, earlier());
     if (oneIn(3)) return get.setFilter(filter());
     return oneIn(6) ? get.setRowOffsetPerColumnFamily(random.nextInt(3)).setMaxResultsPerColumnFamily(1 + random.nextInt(3)) : get;
+  }
+
+  /** In a reversed scan, HBase 2.6.4 loses cells and rows if a member of an OR seeks. */
+  private static Scan withoutLosses(Scan scan) {
+    return scan.isReversed() && String.valueOf(scan.getFilter()).matches("(?s).*FilterList OR.*Column(Prefix|Range)Filter.*") ? scan.setFilter(null) : scan;
   }
 
   private static Scan scan() throws IOException {
@@ -238,6 +253,31 @@ public final class RandomCalls {
     }
   }
 
+  /** Scans rows that take several replies, and shows only the ends and the size of each result. */
+  private static void scanWideRows(Connection connection, AsyncConnection async, int scans) throws IOException {
+    Table table = connection.getTable(TableName.valueOf("wide"));
+    connection.getAdmin().createTable(descriptor(table.getName(), 2), SPLITS);
+    for (int i = 0; i < 12; ++i) {
+      Put put = new Put(row(), ++now);
+      for (int left = pick(1, 100, 600); left > 0; --left) put.addColumn(family(), Bytes.add(qualifier(), Bytes.toBytes(left)), new byte[1000]);
+      table.put(put);
+    }
+    for (; scans > 0; --scans) {
+      Scan scan = new Scan().setReversed(oneIn(3)).setCaching(pick(1, 3, 1000)).setMaxResultSize(pick(1000, 100_000, 1 << 20)).readVersions(pick(1, 2));
+      if (oneIn(2)) scan.setBatch(pick(7, 100, 250));
+      if (oneIn(2)) withoutLosses(scan.setFilter(columnFilter(1)));
+      if (scan.getBatch() < 0 && oneIn(3)) scan.setLimit(1 + random.nextInt(5));
+      boolean isAsync = scan.getLimit() < 0 && oneIn(3);
+      ask(scan + " reversed=" + scan.isReversed() + " async=" + isAsync, () -> {
+        List<String> results = new ArrayList<>();
+        for (Result result : isAsync ? async.getTable(table.getName()).getScanner(scan) : table.getScanner(scan)) {
+          results.add(result.size() + " " + result.rawCells()[0].toString().split("/Put")[0] + " " + result.rawCells()[result.size() - 1].toString().split("/Put")[0]);
+        }
+        return results;
+      });
+    }
+  }
+
   public static void main(String[] arguments) throws Exception {
     random = new Random(Long.parseLong(arguments[0]));
     try (Connection connection = ConnectionFactory.createConnection(); AsyncConnection async = ConnectionFactory.createAsyncConnection().get()) {
@@ -246,9 +286,10 @@ public final class RandomCalls {
       Table cells = connection.getTable(TableName.valueOf("cells")), counters = connection.getTable(TableName.valueOf("cells-counted"));
       admin.createTable(descriptor(cells.getName(), Integer.MAX_VALUE), SPLITS);
       async.getAdmin().createTable(descriptor(counters.getName(), 1), SPLITS).get();
+      scanWideRows(connection, async, Integer.parseInt(arguments[1]) / 50);
       for (int calls = Integer.parseInt(arguments[1]); calls > 0; --calls) {
         Get get = get();
-        Scan scan = scan();
+        Scan scan = withoutLosses(scan());
         String shown = scan + " reversed=" + scan.isReversed() + " includes=" + scan.includeStartRow() + "," + scan.includeStopRow();
         switch (random.nextInt(12)) {
           case 0, 1 -> ask(get, () -> cells.get(get));

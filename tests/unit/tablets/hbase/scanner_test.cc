@@ -10,19 +10,25 @@
 namespace tusk::tablets::hbase {
 namespace {
 
+std::optional<wire::RowPage> ToPage(ByteWriter& rows) {
+  wire::RowPage page;
+  page.set_rows(rows.Take());
+  return page;
+}
+
 // The rows are 0, 1, 2 and so on without end, each with its key as its value. A page has at most `page_rows`.
 struct EndlessRows {
   int64_t page_rows = INT64_MAX, next_row = 0, pages = 0, failing_page = -1;
 
   std::unique_ptr<Scanner> Open(std::string_view filter = "") {
-    const auto next_page = [this](int64_t max_rows) -> Result<std::optional<std::string>> {
+    const auto next_page = [this](const PageWish& wish) -> Result<std::optional<wire::RowPage>> {
       if (pages++ == failing_page) return Unavailable("no server");
       ByteWriter page;
-      for (int64_t i = 0; i < std::min(max_rows, page_rows); ++i) {
+      for (int64_t i = 0; i < std::min(wish.max_rows, page_rows); ++i) {
         const std::string key = std::to_string(next_row++);
         EncodeRow({key, {{"f", "x", 0, key}}}, &page);
       }
-      return std::optional(page.Take());
+      return ToPage(page);
     };
     return std::make_unique<Scanner>(next_page,
                                      Scanner::Options{{}, filter.empty() ? nullptr : ParseFilter(filter, false).value().filter});
@@ -70,11 +76,11 @@ TEST(HbaseScanner, TheLeastRecentlyUsedMakesRoom) {
 
 TEST(HbaseScanner, AWordBoundaryFailsOnlyAtAValueBeyondAscii) {
   const auto scan = [](std::string_view value) {
-    const auto next_page = [value](int64_t) -> Result<std::optional<std::string>> {
+    const auto next_page = [value](const PageWish&) -> Result<std::optional<wire::RowPage>> {
       ByteWriter page;
       EncodeRow({"first", {{"f", "x", 0, value}}}, &page);
       EncodeRow({"second", {{"f", "x", 0, "caf"}}}, &page);
-      return std::optional(page.Take());
+      return ToPage(page);
     };
     auto parsed = ParseFilter(R"(SKIP ValueFilter(=, 'regexstring:caf\b'))", false);
     return KeysOf(Scanner(next_page, Scanner::Options{{}, std::move(parsed->filter)}).Next(1));

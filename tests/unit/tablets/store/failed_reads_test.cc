@@ -9,8 +9,8 @@
 #include "tablets/model/change_stream.h"
 #include "tablets/store/cell_store.h"
 #include "tablets/store/checkpoint_reader.h"
+#include "tablets/store/page_reader.h"
 #include "tablets/store/rocksdb_status.h"
-#include "tablets/store/row_reader.h"
 #include "tests/unit/tablets/store/tablet_fixture.h"
 
 namespace tusk::tablets {

@@ -5,7 +5,7 @@
 #include <cstdlib>
 
 #include "tablets/model/row_filter.h"
-#include "tablets/store/row_reader.h"
+#include "tablets/store/page_reader.h"
 #include "tests/unit/tablets/store/tablet_fixture.h"
 
 namespace tusk::tablets {
