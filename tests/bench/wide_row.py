@@ -1,26 +1,26 @@
-"""Prints the median time of 2,000 reads through HBase's Thrift API, which includes that of the Python client."""
-import statistics
-import timeit
-from functools import partial
+"""Prints the median milliseconds in which HBase's Java client reads a slice of a row with 200,000 columns, from Tusk and from HBase."""
+import subprocess
+from pathlib import Path
 
-import happybase
+import apache_hbase
+import maven
 from local_cluster import LocalCluster
 
-COLUMN = b"f:050000"
+
+def measure(configuration: Path) -> dict[str, str]:
+    class_path = maven.compiled(apache_hbase.libraries(), Path(__file__).with_name("WideRow.java"))
+    command = maven.java(f"{configuration}:{class_path}", *apache_hbase.JVM_OPTIONS, "WideRow")
+    return dict(line.split("\t") for line in subprocess.run(command, stdout=subprocess.PIPE, text=True, check=True).stdout.splitlines())
 
 
 def main() -> None:
-    with LocalCluster("--tablets", nodes=1) as cluster:
-        connection = happybase.Connection(f"{cluster.subnet}.1")
-        connection.create_table("t", {"f": {}})
-        table = connection.table("t")
-        table.put(b"narrow", {COLUMN: b"value"})
-        for first in range(0, 100_000, 20_000):
-            table.put(b"wide", {b"f:%06d" % number: b"value" for number in range(first, first + 20_000)})
-        for row in b"narrow", b"wide":
-            read = partial(table.row, row, [COLUMN])
-            assert read() == {COLUMN: b"value"}
-            print(f"{row.decode()}: {1000 * statistics.median(timeit.repeat(read, number=1, repeat=2000)):.2f} ms")
+    with LocalCluster(*apache_hbase.PORT_FLAGS, nodes=1) as cluster:
+        ours = measure(apache_hbase.configuration_for(cluster))
+    with apache_hbase.real_hbase("-XX:+UseParallelGC", "-Xmx2g") as (configuration, _):
+        theirs = measure(configuration)
+    print("| Selection | Tusk | HBase |\n|-|-|-|")
+    for selection, milliseconds in ours.items():
+        print(f"| {selection} | {milliseconds} ms | {theirs[selection]} ms |")
 
 
 if __name__ == "__main__":
