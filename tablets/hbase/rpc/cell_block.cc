@@ -1,5 +1,7 @@
 #include "tablets/hbase/rpc/cell_block.h"
 
+#include <endian.h>
+
 #include <algorithm>
 
 #include "common/base/try.h"
@@ -45,21 +47,17 @@ void AppendCell(std::string_view row, const Cell& cell, std::string* block) {
   block->resize(before + 12 + key_bytes + cell.value.size());
   char* out = block->data() + before;
   const auto put = [&](std::string_view text) { out = std::ranges::copy(text, out).out; };
-  const auto put_number = [&](uint64_t number, size_t width) {
-    char big_endian[8];
-    PutBigEndian(number, big_endian);
-    put({std::end(big_endian) - width, width});
-  };
-  put_number(8 + key_bytes + cell.value.size(), 4);
-  put_number(key_bytes, 4);
-  put_number(cell.value.size(), 4);
-  put_number(row.size(), 2);
+  const auto put_number = [&](auto big_endian) { put({reinterpret_cast<const char*>(&big_endian), sizeof big_endian}); };
+  put_number(htobe32(static_cast<uint32_t>(8 + key_bytes + cell.value.size())));
+  put_number(htobe32(static_cast<uint32_t>(key_bytes)));
+  put_number(htobe32(static_cast<uint32_t>(cell.value.size())));
+  put_number(htobe16(static_cast<uint16_t>(row.size())));
   put(row);
-  put_number(cell.family.size(), 1);
+  put_number(static_cast<uint8_t>(cell.family.size()));
   put(cell.family);
   put(cell.qualifier);
-  put_number(static_cast<uint64_t>(ToMillis(cell.timestamp)), 8);
-  put_number(KeyValue::kPut, 1);
+  put_number(htobe64(static_cast<uint64_t>(ToMillis(cell.timestamp))));
+  put_number(KeyValue::kPut);
   put(cell.value);
 }
 
