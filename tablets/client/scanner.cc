@@ -29,7 +29,9 @@ class ReadCall {
   bool Read(bt::ReadRowsResponse* reply) {
     if (!is_open_) return false;
     reader_->Read(reply, this);
-    return is_open_ = Await();
+    is_open_ = Await();
+    has_replied_ = has_replied_ || is_open_;
+    return is_open_;
   }
 
   grpc::Status Finish() {
@@ -37,8 +39,10 @@ class ReadCall {
     reader_->Finish(&status, this);
     Await();
     is_finished_ = true;
-    // A server aborts a scan whose client has paused for long.
-    return status.error_code() == grpc::ABORTED ? grpc::Status(grpc::UNAVAILABLE, status.error_message()) : status;
+    // A server aborts a scan whose client has paused for long, or resets its stream, which gRPC calls INTERNAL. A lasting error
+    // with that code comes again before the first reply of the next call.
+    const bool may_resume = status.error_code() == grpc::ABORTED || (status.error_code() == grpc::INTERNAL && has_replied_);
+    return may_resume ? grpc::Status(grpc::UNAVAILABLE, status.error_message()) : status;
   }
 
  private:
@@ -54,7 +58,7 @@ class ReadCall {
   grpc::CompletionQueue queue_;
   grpc::ClientContext context_;
   const std::unique_ptr<grpc::ClientAsyncReader<bt::ReadRowsResponse>> reader_;
-  bool is_open_ = false, is_finished_ = false;
+  bool is_open_ = false, has_replied_ = false, is_finished_ = false;
 };
 
 class ResumingScanner final : public Scanner {
