@@ -1,5 +1,7 @@
 #include "tablets/hbase/scanner.h"
 
+#include <glog/logging.h>
+
 #include <algorithm>
 #include <boost/container_hash/hash.hpp>
 
@@ -153,12 +155,17 @@ Result<ThriftValue> OpenScanners::Next(int32_t id, int64_t count) {
   return results;
 }
 
-Status OpenScanners::Close(int32_t id) { return scanners_.erase(id) == 1 ? OkStatus() : UnknownScanner(id); }
+Status OpenScanners::Close(int32_t id) {
+  if (scanners_.erase(id) == 0) return UnknownScanner(id);
+  EnforceLimits();
+  return OkStatus();
+}
 
 void OpenScanners::EnforceLimits() {
   size_t bytes = 0;
   for (const auto& [id, entry] : scanners_) bytes += entry.scanner->held_bytes();
-  while (scanners_.size() > kMaxScanners || (bytes > kMaxHeldBytes && scanners_.size() > 1)) {
+  while (scanners_.size() > kMaxScanners || (bytes > kMaxHeldBytes && scanners_.size() > 1) || !reserve_(bytes)) {
+    CHECK(!scanners_.empty());
     const auto oldest = std::ranges::min_element(scanners_, {}, [](const auto& entry) { return entry.second.last_use; });
     bytes -= oldest->second.scanner->held_bytes();
     scanners_.erase(oldest);

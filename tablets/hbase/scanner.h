@@ -85,7 +85,8 @@ class OpenScanners {
   static constexpr size_t kMaxScanners = 1000, kMaxHeldBytes = 512 << 20;
 
   // With a random first id, an id of an earlier connection is refused and not taken for another scan.
-  explicit OpenScanners(uint64_t first_id) : next_id_(first_id) {}
+  // `reserve` takes the bytes that all scanners hold, and returns whether the server has room for them.
+  OpenScanners(uint64_t first_id, std::function<bool(size_t)> reserve) : reserve_(std::move(reserve)), next_id_(first_id) {}
 
   int32_t Add(std::unique_ptr<Scanner> scanner);
   Result<ThriftValue> Next(int32_t id, int64_t count);
@@ -99,6 +100,7 @@ class OpenScanners {
 
   void EnforceLimits();
 
+  std::function<bool(size_t)> reserve_;
   std::map<int32_t, Entry> scanners_;
   uint64_t next_id_, uses_ = 0;
 };

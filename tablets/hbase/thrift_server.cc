@@ -70,10 +70,11 @@ Status ThriftServer::AwaitMemory(serve::Reservation& reservation, size_t bytes) 
 Status ThriftServer::Serve(net::Socket& socket, bool has_room) {
   EnableKeepAlive(socket);
   TUSK_TRY(socket.SetTimeout(kMessagePatience));
-  Session session{router_, tables_, [&] { return is_stopping_ || HasEvent(socket, POLLRDHUP, 0); },
-                  OpenScanners(SecureRandom64())};
   const std::string peer = socket.PeerName();
   const auto account = memory_.OpenAccount(peer.substr(0, peer.rfind(':')));
+  serve::Reservation scanner_bytes(account, serve::Reservation::Use::kStaging);
+  Session session{router_, tables_, [&] { return is_stopping_ || HasEvent(socket, POLLRDHUP, 0); },
+                  OpenScanners(SecureRandom64(), [&](size_t bytes) { return scanner_bytes.TryResize(bytes); })};
   serve::Reservation request_bytes(account, serve::Reservation::Use::kRequest);
   size_t received = 0;
   // A message need not announce its size, so it is counted as it arrives. The reader discards what exceeds the limit.

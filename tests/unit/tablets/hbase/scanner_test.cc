@@ -66,12 +66,28 @@ TEST(HbaseScanner, ReturnsAllRowsThatAreAskedForWhateverThePages) {
 
 TEST(HbaseScanner, TheLeastRecentlyUsedMakesRoom) {
   EndlessRows rows;
-  OpenScanners scanners(INT32_MAX);
+  OpenScanners scanners(INT32_MAX, [](size_t) { return true; });
   const int32_t used = scanners.Add(rows.Open()), forgotten = scanners.Add(rows.Open());
   EXPECT_EQ(KeysOf(scanners.Next(used, 1)), "0 ");
   for (size_t open = 2; open <= OpenScanners::kMaxScanners; ++open) scanners.Add(rows.Open());
   EXPECT_EQ(KeysOf(scanners.Next(forgotten, 1)), "error");
   EXPECT_EQ(KeysOf(scanners.Next(used, 1)), "1 ");
+}
+
+TEST(HbaseScanner, OneThatHasReadAheadIsClosedIfTheServerHasNoRoom) {
+  EndlessRows rows;
+  size_t room = SIZE_MAX, reserved = 0;
+  OpenScanners scanners(1, [&](size_t bytes) {
+    if (bytes <= room) reserved = bytes;
+    return bytes <= room;
+  });
+  const int32_t id = scanners.Add(rows.Open("RowFilter(=, 'binaryprefix:5') OR RowFilter(=, 'binaryprefix:6')"));
+  EXPECT_EQ(KeysOf(scanners.Next(id, 1)), "5 ");
+  EXPECT_GT(reserved, 0);
+  room = 0;
+  EXPECT_EQ(KeysOf(scanners.Next(id, 0)), "");
+  EXPECT_EQ(KeysOf(scanners.Next(id, 1)), "error");
+  EXPECT_EQ(reserved, 0);
 }
 
 TEST(HbaseScanner, AWordBoundaryFailsOnlyAtAValueBeyondAscii) {
