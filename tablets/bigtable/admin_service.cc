@@ -11,6 +11,19 @@
 namespace tusk::tablets {
 namespace {
 
+// These are Bigtable's rules for new names. Tables and families that HBase's clients have created can be used all the same.
+constexpr size_t kMaxBigtableTableNameBytes = 50, kMaxBigtableFamilyNameBytes = 64;
+
+Status CheckBigtableName(std::string_view what, std::string_view name, size_t max_bytes) {
+  const auto is_allowed = [](char c) {
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_' || c == '-' || c == '.';
+  };
+  if (!name.empty() && name.size() <= max_bytes && std::ranges::all_of(name, is_allowed)) return OkStatus();
+  return InvalidArgument(QuoteKey(name) + " cannot be the name of a " + std::string(what) + "; use 1 to " +
+                         std::to_string(max_bytes) +
+                         " letters, digits, underscores, hyphens and periods. Only HBase's clients create other names");
+}
+
 // The views of replication and encryption list clusters, of which there are none.
 void Describe(const std::string& full_name, const wire::TableRecord& record, admin::Table::View view, admin::Table* table) {
   table->set_name(full_name);
@@ -52,6 +65,9 @@ void AdminService::AddTo(serve::GrpcMethods& methods) {
 Status AdminService::CreateTable(serve::GrpcCall* call, const admin::CreateTableRequest* request, admin::Table* reply) {
   TUSK_ASSIGN(const Caller caller, CallerOf(*call));
   TUSK_TRY(CheckInstanceName(request->parent()));
+  TUSK_TRY(CheckBigtableName("table", request->table_id(), kMaxBigtableTableNameBytes));
+  for (const auto& [name, family] : request->table().column_families())
+    TUSK_TRY(CheckBigtableName("column family", name, kMaxBigtableFamilyNameBytes));
   std::vector<std::string> splits;
   for (const admin::CreateTableRequest::Split& split : request->initial_splits()) splits.push_back(split.key());
   TUSK_ASSIGN(const wire::TableRecord record,
@@ -118,6 +134,9 @@ Status AdminService::PurgeTable(serve::GrpcCall* call, const admin::DeleteTableR
 Status AdminService::ModifyColumnFamilies(serve::GrpcCall* call, const admin::ModifyColumnFamiliesRequest* request,
                                           admin::Table* reply) {
   TUSK_ASSIGN(const auto table, AuthorizeTable(router_, *call, request->name(), Permission::kAdmin));
+  for (const auto& modification : request->modifications()) {
+    if (modification.has_create()) TUSK_TRY(CheckBigtableName("column family", modification.id(), kMaxBigtableFamilyNameBytes));
+  }
   TUSK_ASSIGN(const wire::TableRecord record, tables_.Modify(*table, request->modifications()));
   Describe(request->name(), record, admin::Table::SCHEMA_VIEW, reply);
   return OkStatus();

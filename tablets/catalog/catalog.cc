@@ -122,6 +122,13 @@ Result<wire::TableRecord> Catalog::UndeleteTable(int32_t tables_version, const s
 
 Status Catalog::RemoveTable(const std::string& id) { return Transaction(server_).Delete(Below(kTablesPath, id)).Run(client_); }
 
+Result<bool> Catalog::HasNamespace(const std::string& name) {
+  const Status found =
+      UnavailableIfDead(client_, Below(kServersPath, server_), client_.Get(Below(kNamespacesPath, name)).status());
+  if (found.code() != Code::kNotFound) TUSK_TRY(found);
+  return found.ok();
+}
+
 Result<wire::TabletRecord> Catalog::ReadTablet(const std::string& id) {
   return ReadRecord<wire::TabletRecord>(client_, server_, Below(kTabletsPath, id));
 }

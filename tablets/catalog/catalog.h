@@ -16,6 +16,9 @@
 
 namespace tusk::tablets {
 
+// Each child holds the descriptor of one of HBase's namespaces.
+inline constexpr char kNamespacesPath[] = "/tablets/namespaces";
+
 // Returns 16 random hexadecimal digits: the id of a table, a tablet, or one run of a server.
 std::string NewId();
 
@@ -46,6 +49,7 @@ class Catalog {
   // Gives a dropped table its name again. Like CreateTable, it fails if another table has got a name since `tables_version`.
   Result<wire::TableRecord> UndeleteTable(int32_t tables_version, const std::string& id);
   Status RemoveTable(const std::string& id);
+  Result<bool> HasNamespace(const std::string& name);
 
   Result<wire::TabletRecord> ReadTablet(const std::string& id);
   Result<wire::Checkpoint> ReadCheckpoint(const std::string& tablet);

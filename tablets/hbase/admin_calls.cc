@@ -5,6 +5,7 @@
 #include "common/net/endpoint.h"
 #include "tablets/hbase/calls.h"
 #include "tablets/hbase/families.h"
+#include "tablets/hbase/names.h"
 
 namespace tusk::tablets::hbase {
 namespace {
@@ -50,11 +51,23 @@ Status CheckDisabled(const Table& table) {
   return FailedPrecondition("TableNotDisabledException: table " + table.name() + " is enabled; disable it first");
 }
 
+Status CheckNewTableName(Session& session, const TableNameParts& name) {
+  TUSK_TRY(name.Check());
+  if (name.space == kDefaultNamespace) return OkStatus();
+  if (name.space == kSystemNamespace) return {Code::kUnimplemented, "a table in the namespace hbase is not supported"};
+  TUSK_ASSIGN(const bool exists, session.tables.HasNamespace(name.space));
+  if (exists) return OkStatus();
+  return NotFound("NamespaceNotFoundException: the namespace " + name.space +
+                  " does not exist; create it with HBase's Java client");
+}
+
 }  // namespace
 
 Result<ThriftValue> CreateTable(Session& session, const ThriftValue& arguments) {
   TUSK_ASSIGN(const admin::Table definition, ToTableDefinition(arguments["columnFamilies"]));
-  TUSK_TRY(session.tables.Create(WithoutDefaultNamespace(arguments["tableName"].bytes), definition, {}));
+  const std::string& name = arguments["tableName"].bytes;
+  TUSK_TRY(CheckNewTableName(session, TableNameParts::Of(name)));
+  TUSK_TRY(session.tables.Create(WithoutDefaultNamespace(name), definition, {}));
   return ThriftValue();
 }
 

@@ -14,9 +14,9 @@ inline constexpr int kMaxMutations = 100'000;
 inline constexpr size_t kMaxFilterBytes = 20'480;
 inline constexpr int kMaxFilterDepth = 20;
 inline constexpr size_t kMaxFamilies = 100;
-inline constexpr size_t kMaxFamilyNameBytes = 64;
-inline constexpr size_t kMaxTableNameBytes = 50;
 inline constexpr size_t kMaxGcRuleBytes = 500;
+// This is HBase's limit, which is the higher one.
+inline constexpr size_t kMaxFamilyNameBytes = 127;
 // Bigtable's limit is not published.
 inline constexpr int kMaxInitialSplits = 1000;
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/base/try.h"
+#include "common/base/utf8.h"
 #include "tablets/model/key_range.h"
 #include "tablets/model/limits.h"
 
@@ -61,17 +62,20 @@ Status CheckFamily(const admin::ColumnFamily& family) {
   return CheckGcRule(family.gc_rule());
 }
 
-Status CheckName(std::string_view what, std::string_view name, size_t max_bytes) {
-  const auto is_allowed = [](char c) {
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_' || c == '-' || c == '.';
+// In the key of a cell, the name must have no zero byte and not begin with 0xFF. Protobuf's strings must be UTF-8.
+Status CheckFamilyName(std::string_view name) {
+  const auto is_refused = [](char c) {
+    return static_cast<uint8_t>(c) < ' ' || c == '\x7f' || c == ':' || c == '/' || c == '\\';
   };
-  if (!name.empty() && name.size() <= max_bytes && std::ranges::all_of(name, is_allowed)) return OkStatus();
-  return InvalidArgument(QuoteKey(name) + " cannot be the name of a " + std::string(what) + "; use 1 to " +
-                         std::to_string(max_bytes) + " letters, digits, underscores, hyphens and periods");
+  if (!name.empty() && name.size() <= kMaxFamilyNameBytes && IsUtf8(name) && std::ranges::none_of(name, is_refused))
+    return OkStatus();
+  return InvalidArgument(QuoteKey(name) +
+                         " cannot be the name of a column family; use 1 to 127 bytes of UTF-8 without control characters, "
+                         "colons, slashes and backslashes");
 }
 
 Status AddFamily(const std::string& name, const admin::ColumnFamily& definition, wire::TableRecord* table) {
-  TUSK_TRY(CheckName("column family", name, kMaxFamilyNameBytes));
+  TUSK_TRY(CheckFamilyName(name));
   if (table->families().contains(name)) return AlreadyExists("table " + table->name() + " already has the column family " + name);
   if (table->families().size() >= kMaxFamilies) return InvalidArgument("a table has at most 100 column families");
   TUSK_TRY(CheckFamily(definition).WithContext("column family " + name));
@@ -149,10 +153,6 @@ Status CheckDeletable(const wire::TableRecord& table) {
 }
 
 Result<wire::TableRecord> NewTableRecord(const std::string& name, const admin::Table& definition) {
-  if (Status named = CheckName("table", name, kMaxTableNameBytes); !named.ok())
-    return name.find(':') == name.npos
-               ? named
-               : InvalidArgument(named.message() + ". Only HBase's Java client creates tables in namespaces");
   const std::pair<bool, const char*> unsupported[] = {{definition.has_automated_backup_policy(), "automated_backup_policy"},
                                                       {definition.has_tiered_storage_config(), "tiered_storage_config"},
                                                       {definition.has_row_key_schema(), "row_key_schema"}};

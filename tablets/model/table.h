@@ -53,7 +53,8 @@ class Table {
 
 // Whether the table or one of its families may be deleted.
 Status CheckDeletable(const wire::TableRecord& table);
-// The change stream is left to SetChangeStream.
+// The change stream is left to SetChangeStream. Each interface has its own rule for the table's name, and a stricter one for
+// those of families, which here are up to 127 bytes of UTF-8 without control characters, colons, slashes and backslashes.
 Result<wire::TableRecord> NewTableRecord(const std::string& name, const admin::Table& definition);
 // Applies all modifications in their order, or none.
 Result<wire::TableRecord> ModifyFamilies(wire::TableRecord record,

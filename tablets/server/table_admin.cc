@@ -185,6 +185,13 @@ Result<std::vector<std::shared_ptr<const Table>>> TableAdmin::List() {
   return tables;
 }
 
+Result<bool> TableAdmin::HasNamespace(const std::string& name) {
+  TUSK_ASSIGN(const bool is_stored, context_.catalog.HasNamespace(name));
+  if (is_stored) return true;
+  TUSK_ASSIGN(const auto tables, List());
+  return std::ranges::any_of(tables, [&](const auto& table) { return table->name().starts_with(name + ":"); });
+}
+
 Status TableAdmin::TellAllServers() {
   constexpr std::chrono::seconds kPatience{30};
   const TimePoint deadline = context_.Now() + kPatience;
@@ -208,7 +215,7 @@ Status TableAdmin::TellAllServers() {
   }
   // It may answer with the old schema until its lease ends.
   if (has_one_died) std::this_thread::sleep_for(kTakeoverDelay);
-  return OkStatus();
+  return after_change_ ? after_change_() : OkStatus();
 }
 
 }  // namespace tusk::tablets

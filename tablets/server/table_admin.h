@@ -25,6 +25,9 @@ class TableAdmin {
   TableAdmin(const ServerContext& context, Peers& peers, std::chrono::microseconds keep_dropped)
       : context_(context), peers_(peers), keep_dropped_(keep_dropped) {}
 
+  // Has every change run this before it returns. Call it before the server starts.
+  void AfterEachChange(std::function<Status()> action) { after_change_ = std::move(action); }
+
   // A tablet begins at each of the `splits`. A table without an owner is open only to administrators.
   Result<wire::TableRecord> Create(const std::string& name, const admin::Table& definition, std::vector<std::string> splits,
                                    const std::string& owner = "");
@@ -46,6 +49,8 @@ class TableAdmin {
   Result<std::vector<TabletLocation>> Locate(const Table& table);
   // In the order of their names.
   Result<std::vector<std::shared_ptr<const Table>>> List();
+  // Whether the namespace was created, or has a table.
+  Result<bool> HasNamespace(const std::string& name);
 
  private:
   Status TellAllServers();
@@ -53,6 +58,7 @@ class TableAdmin {
   const ServerContext& context_;
   Peers& peers_;
   const std::chrono::microseconds keep_dropped_;
+  std::function<Status()> after_change_;
 };
 
 }  // namespace tusk::tablets

@@ -8,7 +8,6 @@
 namespace tusk::tablets::hbase {
 namespace {
 
-constexpr char kNamespacesPath[] = "/tablets/namespaces";
 constexpr size_t kMaxNamespaceBytes = 16 << 10;
 
 // These exist without a znode. A table can outlast its namespace's znode if it is undeleted.

@@ -14,14 +14,7 @@ namespace {
 
 using FamilyModification = admin::ModifyColumnFamiliesRequest::Modification;
 
-constexpr size_t kMaxHbaseNameBytes = 255, kMaxSchemaBytes = 128 << 10;
-
-bool IsNameOf(const std::string& name, std::string_view punctuation) {
-  const auto is_allowed = [&](char c) {
-    return text::IsDigit(c) || text::ToLower(c) != text::ToUpper(c) || punctuation.find(c) != punctuation.npos;
-  };
-  return !name.empty() && name.size() <= kMaxHbaseNameBytes && std::ranges::all_of(name, is_allowed);
-}
+constexpr size_t kMaxSchemaBytes = 128 << 10;
 
 // HBase compares descriptors by the attributes that they list, so a default is not added.
 void SetAttribute(pb::FamilySchema& family, const std::string& name, const std::string& value, const std::string& fallback) {
@@ -69,6 +62,7 @@ Result<wire::TableRecord> WithFamily(wire::TableRecord table, const pb::FamilySc
   const Result<admin::ColumnFamily> definition = DefinitionOf(schema);
   TUSK_TRY(definition.status().WithContext("column family " + QuoteKey(schema.name())));
   const auto old = table.families().find(schema.name());
+  if (old == table.families().end()) TUSK_TRY(CheckNewFamilyName(schema.name()));
   // A rule that HBase cannot express stays, unless the client changes what it has seen of it.
   if (old == table.families().end() ||
       Retention::Of(old->second.definition().gc_rule()) != Retention::Of(definition->gc_rule())) {
@@ -90,27 +84,14 @@ std::string NameOfTable(const pb::TableName& name) {
 }
 
 pb::TableName ToTableName(const std::string& name) {
-  const size_t colon = name.find(':');
-  pb::TableName parts;
-  parts.set_space(colon == name.npos ? kDefaultNamespace : name.substr(0, colon));
-  parts.set_qualifier(name.substr(colon + 1));
-  return parts;
+  TableNameParts parts = TableNameParts::Of(name);
+  pb::TableName message;
+  message.set_space(std::move(parts.space));
+  message.set_qualifier(std::move(parts.qualifier));
+  return message;
 }
 
-Status CheckNamespaceName(const std::string& name) {
-  if (IsNameOf(name, "_")) return OkStatus();
-  return InvalidArgument(QuoteKey(name) +
-                         " cannot be the name of a namespace; use 1 to 255 ASCII letters, digits and underscores");
-}
-
-Status CheckTableName(const pb::TableName& name) {
-  // The client cannot even list a table whose name begins otherwise.
-  if (IsNameOf(name.qualifier(), "_-.") && name.qualifier()[0] != '-' && name.qualifier()[0] != '.' &&
-      name.qualifier() != "zookeeper")
-    return CheckNamespaceName(name.space());
-  return InvalidArgument(QuoteKey(name.qualifier()) +
-                         " cannot be the name of a table; use 1 to 255 ASCII letters, digits, underscores, hyphens and periods");
-}
+Status CheckTableName(const pb::TableName& name) { return TableNameParts{name.space(), name.qualifier()}.Check(); }
 
 pb::TableSchema SchemaOf(const wire::TableRecord& table) {
   pb::TableSchema schema;

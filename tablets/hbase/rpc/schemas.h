@@ -5,17 +5,14 @@
 
 #include <string>
 
+#include "tablets/hbase/names.h"
 #include "tablets/hbase/rpc/hbase.pb.h"
 #include "tablets/model/table.h"
 
 namespace tusk::tablets::hbase {
 
-inline constexpr char kDefaultNamespace[] = "default", kSystemNamespace[] = "hbase";
-
-// The table NAMESPACE:NAME has that name in all interfaces, but `default:` is left out.
 std::string NameOfTable(const pb::TableName& name);
 pb::TableName ToTableName(const std::string& name);
-Status CheckNamespaceName(const std::string& name);
 Status CheckTableName(const pb::TableName& name);
 
 pb::TableSchema SchemaOf(const wire::TableRecord& table);

@@ -191,7 +191,7 @@ class Refusals(Case):
         self.assertRefused(IllegalArgument, "too large", self.table.put, b"a", {b"f:x": b"1"}, timestamp=2**62)
         self.assertRefused(IOError, "TableNotFoundException", self.connection.table("missing").row, b"a")
         self.assertRefused(AlreadyExists, self.name, self.connection.create_table, self.name, {"f": {}})
-        self.assertRefused(IllegalArgument, "cannot be the name", self.connection.create_table, "space:table", {"f": {}})
+        self.assertRefused(IllegalArgument, "cannot be the name", self.connection.create_table, "a,b", {"f": {}})
         for option, value, name in (("compression", "LZO", "LZO"), ("bloom_filter_type", "ROWPREFIX_FIXED_LENGTH", "ROWPREFIX")):
             self.assertRefused(IllegalArgument, name, self.connection.create_table, "refused", {"f": {option: value}})
         for text, reason in (("ColumnCountGetFilter(1)", "ColumnCountGetFilter"), ("ValueFilter(=, 'regexstring:(?=a)')", "RE2"),
