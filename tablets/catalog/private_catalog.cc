@@ -3,6 +3,7 @@
 #include "common/base/try.h"
 #include "coordination/client/session_acl.h"
 #include "tablets/catalog/catalog_view.h"
+#include "tablets/protocol/hbase_settings.h"
 
 namespace tusk::tablets {
 namespace {
@@ -63,11 +64,15 @@ Result<std::unique_ptr<coordination::NativeClient>> ConnectToCatalog(coordinatio
   return client;
 }
 
-Status ChangeCatalogLogin(coordination::NativeClient::Options options, const std::string& before, const std::string& after) {
+Status ChangeCatalogLogin(coordination::NativeClient::Options options, const std::string& before, const std::string& after,
+                          const std::string& hbase_znode) {
   const auto set_acl = [&](std::vector<std::string> logins) -> Status {
     std::erase(logins, "");
     options.auth = std::move(logins);
     TUSK_ASSIGN(const auto client, coordination::NativeClient::Connect(options));
+    const Result<coordination::Znode> id = client->Get(hbase_znode + "/hbaseid");
+    if (id.ok() && id->data.ends_with(kHbaseClusterId))
+      TUSK_TRY(SetAclBelow(*client, hbase_znode, after.empty() ? "" : coordination::ReadableAclOfSession()));
     return SetAclBelow(*client, kCatalogPath, after.empty() ? "" : coordination::AclOfSession());
   };
   TUSK_TRY(set_acl({before, after}));

@@ -15,6 +15,8 @@ Result<std::unique_ptr<coordination::NativeClient>> ConnectToCatalog(coordinatio
                                                                      const std::string& login);
 
 // Makes all existing znodes of the catalog admit `after` instead of `before`. It can be repeated after an error.
-Status ChangeCatalogLogin(coordination::NativeClient::Options options, const std::string& before, const std::string& after);
+// The same goes for those below `hbase_znode` if tablet servers have written them, but these stay readable.
+Status ChangeCatalogLogin(coordination::NativeClient::Options options, const std::string& before, const std::string& after,
+                          const std::string& hbase_znode);
 
 }  // namespace tusk::tablets

@@ -18,13 +18,13 @@ Status CheckPrivate(dfs::FileSystem& dfs, const std::string& directory) {
 }
 
 Status UpdateCatalogLogin(dfs::FileSystem& dfs, const std::string& file, const coordination::NativeClient::Options& options,
-                          const std::string& login) {
+                          const std::string& login, const std::string& hbase_znode) {
   constexpr uint64_t kMaxLoginBytes = 1024;
   Result<std::string> before = dfs::ReadWholeFile(dfs, file, kMaxLoginBytes);
   if (before.status().code() == Code::kNotFound) before = std::string();
   TUSK_TRY(before.status());
   if (*before == login) return OkStatus();
-  TUSK_TRY(ChangeCatalogLogin(options, *before, login).WithContext("cannot change the ACL of the tablets' catalog"));
+  TUSK_TRY(ChangeCatalogLogin(options, *before, login, hbase_znode).WithContext("cannot change the ACL of the tablets' catalog"));
   if (login.empty()) return dfs.Delete(file, false, dfs::Trash::kSkip).status();
   return dfs::WriteWholeFile(dfs, file + "." + NewId(), login,
                              {.overwrite = true, .durable = true, .mode = dfs::NewMode{0600, 0600}, .becomes = file});
@@ -33,7 +33,8 @@ Status UpdateCatalogLogin(dfs::FileSystem& dfs, const std::string& file, const c
 }  // namespace
 
 Result<std::unique_ptr<coordination::NativeClient>> OpenPrivateStorage(dfs::FileSystem& dfs, const std::string& directory,
-                                                                       const coordination::NativeClient::Options& options) {
+                                                                       const coordination::NativeClient::Options& options,
+                                                                       const std::string& hbase_znode) {
   TUSK_TRY(dfs.Mkdirs(directory, true, dfs::NewMode{0700, 0700}));
   std::string login;
   if (const net::WireSecurity* const in_use = net::WireSecurity::InUse()) {
@@ -46,7 +47,7 @@ Result<std::unique_ptr<coordination::NativeClient>> OpenPrivateStorage(dfs::File
     // No user's name has a blank, so this key is in no token.
     login = "tablets:" + net::ToText(net::KeyOf(in_use->secret().value(), {.user = "tablets catalog"}));
   }
-  TUSK_TRY(UpdateCatalogLogin(dfs, directory + "/catalog_login", options, login));
+  TUSK_TRY(UpdateCatalogLogin(dfs, directory + "/catalog_login", options, login, hbase_znode));
   auto client = ConnectToCatalog(options, login);
   TUSK_TRY(client.status().WithContext("coordination.service"));
   return client;

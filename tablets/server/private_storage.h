@@ -15,6 +15,7 @@ namespace tusk::tablets {
 
 // Creates `directory` if it is missing, and returns the client for the catalog.
 Result<std::unique_ptr<coordination::NativeClient>> OpenPrivateStorage(dfs::FileSystem& dfs, const std::string& directory,
-                                                                       const coordination::NativeClient::Options& options);
+                                                                       const coordination::NativeClient::Options& options,
+                                                                       const std::string& hbase_znode);
 
 }  // namespace tusk::tablets

@@ -67,9 +67,10 @@ Result<std::unique_ptr<TabletServer>> TabletServer::Connect(const config::Config
   TUSK_ASSIGN(const dfs::ClientOptions options, dfs::ClientOptions::FromConfig(config));
   TUSK_ASSIGN(std::shared_ptr<dfs::FileSystem> dfs, dfs::FileSystem::Connect(options));
   TUSK_ASSIGN(Credentials credentials, PeerCredentials(config));
-  TUSK_ASSIGN(auto client, OpenPrivateStorage(
-                               *dfs, config.Get(kTabletDirectory),
-                               {.members = config.Get(coordination::kCoordinationService), .session_timeout = kSessionTimeout}));
+  TUSK_ASSIGN(auto client,
+              OpenPrivateStorage(*dfs, config.Get(kTabletDirectory),
+                                 {.members = config.Get(coordination::kCoordinationService), .session_timeout = kSessionTimeout},
+                                 config.Has(kHbaseZnode) ? config.Get(kHbaseZnode) : ""));
   return std::unique_ptr<TabletServer>(
       new TabletServer(config, std::move(client), std::move(dfs), std::move(credentials), std::move(restart)));
 }

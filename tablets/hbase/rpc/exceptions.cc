@@ -15,6 +15,7 @@ constexpr std::string_view kNamedExceptions[] = {"TableNotFoundException",
                                                  "constraint.ConstraintException",
                                                  "ipc.FatalConnectionException",
                                                  "exceptions.OutOfOrderScannerNextException",
+                                                 "exceptions.UnknownProtocolException",
                                                  "regionserver.NoSuchColumnFamilyException"};
 
 std::string_view ExceptionOfCode(Code code) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/base/clock.h"
 #include "tablets/hbase/rpc/query.h"
 #include "tablets/hbase/rpc/schemas.h"
 
@@ -14,10 +15,13 @@ std::string LongBytes(uint64_t number) {
   return bytes;
 }
 
-void EncodeRegionRow(const CatalogView& view, const Table& table, const TabletEntry& tablet, ByteWriter* page) {
-  const std::optional<pb::ServerName> server = RegionServerOf(view, tablet.record.owner());
-  std::vector<std::pair<std::string_view, std::string>> columns{
-      {"regioninfo", "PBUF" + RegionInfoOf(table, tablet).SerializeAsString()}};
+void EncodeRegionRow(const CatalogView& view, const Table& table, const TabletEntry& tablet, uint64_t shown_id,
+                     const std::string& fallback_server, ByteWriter* page) {
+  std::optional<pb::ServerName> server = RegionServerOf(view, tablet.record.owner());
+  if (!server) server = RegionServerOf(view, fallback_server);
+  pb::RegionInfo region = RegionInfoOf(table, tablet);
+  if (shown_id != 0) region.set_id(shown_id);
+  std::vector<std::pair<std::string_view, std::string>> columns{{"regioninfo", "PBUF" + region.SerializeAsString()}};
   if (server) {
     // A client keeps the location with the higher number.
     columns.emplace_back("seqnumDuringOpen", LongBytes(static_cast<uint64_t>(tablet.version) + 1));
@@ -71,6 +75,12 @@ Result<MetaScan> MetaScan::Begin(std::shared_ptr<const CatalogView> view, const 
   }
   std::ranges::sort(tables, {}, &Table::name);
   MetaScan meta;
+  const std::string_view searched_id = RegionKey::Parse(scan.start_row()).id;
+  // asynchbase searches with these IDs. It uses up its attempts at once if a region has no server, but pauses if one refuses it.
+  if (searched_id == ":" || searched_id == "/") meta.fallback_server_ = own_server;
+  // gohbase, which searches with a colon as the ID, replaces a region in its cache only by one whose ID is not lower. It takes
+  // the region's name from the row's key, so it can be shown an ID that grows with time and is above those of RegionIdOf.
+  if (searched_id == ":") meta.shown_id_ = 6'000'000'000'000 + static_cast<uint64_t>(Clock::System().WallMillis());
   const auto add = [&](Row row) {
     if (IsWithin(row, scan)) scan.reversed() ? meta.left_.push_front(std::move(row)) : meta.left_.push_back(std::move(row));
   };
@@ -82,7 +92,8 @@ Result<MetaScan> MetaScan::Begin(std::shared_ptr<const CatalogView> view, const 
       add({table, whole});
       continue;
     }
-    if (!view->IsComplete(table->id())) return Unavailable("a tablet of table " + table->name() + " is being split; try again");
+    if (!view->IsComplete(table->id()))
+      return Status(Code::kResourceExhausted, "a tablet of table " + table->name() + " is being split; try again");
     for (const auto& [start, tablet] : view->TabletsOf(table->id())) add({table, tablet});
   }
   meta.view_ = std::move(view);
@@ -94,7 +105,7 @@ std::string MetaScan::Next() {
   left_.pop_front();
   ByteWriter page;
   if (row.tablet != nullptr) {
-    EncodeRegionRow(*view_, *row.table, *row.tablet, &page);
+    EncodeRegionRow(*view_, *row.table, *row.tablet, shown_id_, fallback_server_, &page);
     return page.Take();
   }
   pb::Number state;

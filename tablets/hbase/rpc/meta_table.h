@@ -17,7 +17,7 @@ const std::shared_ptr<const Table>& MetaSchema();
 
 class MetaScan {
  public:
-  // Errors: kUnavailable if the view shows a split in part.
+  // Errors: kResourceExhausted, which all clients retry, if the view shows a split in part.
   static Result<MetaScan> Begin(std::shared_ptr<const CatalogView> view, const Caller& caller, const std::string& own_server,
                                 const pb::Scan& scan);
 
@@ -36,6 +36,10 @@ class MetaScan {
 
   std::shared_ptr<const CatalogView> view_;
   std::deque<Row> left_;
+  // The ID that regions show in the place of their own, or 0.
+  uint64_t shown_id_ = 0;
+  // The server that regions show if they have none, or empty.
+  std::string fallback_server_;
 };
 
 }  // namespace tusk::tablets::hbase

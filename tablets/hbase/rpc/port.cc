@@ -4,7 +4,6 @@
 
 #include "common/grpc/call.h"
 #include "common/net/wire_security.h"
-#include "tablets/hbase/rpc/znodes.h"
 #include "tablets/protocol/hbase_settings.h"
 #include "tablets/protocol/settings.h"
 
@@ -35,13 +34,20 @@ Status RpcPort::Start(const config::Config& config, serve::ProtocolServer& ports
   const std::string parent = config.Get(kHbaseZnode);
   if (parent.size() < 2 || parent.rfind('/') != 0 || parent == kCatalogPath)
     return InvalidArgument("hbase.znode must be a znode of its own below the root, such as /hbase");
-  TUSK_TRY(CheckZnodesAreFree(services_.server.coordination(), parent).WithContext("hbase.znode"));
+  const Znodes znodes{services_.server.coordination(), services_.server.context(), parent, options_.logins != nullptr};
+  TUSK_TRY(znodes.CheckAreFree().WithContext("hbase.znode"));
+  services_.server.admin().AfterEachChange([znodes] {
+    const Status mirrored = znodes.Mirror();
+    return mirrored.ok()
+               ? mirrored
+               : FailedPrecondition("the change is made, but the znodes for HBase's clients lack it: " + mirrored.message());
+  });
   for (const auto add : {AddRowCalls, AddScanCalls, AddTableCalls, AddNamespaceCalls, AddClusterCalls}) add(services_);
   options_.handler = [this](RpcCall* call) { return Answer(call); };
   options_.stall_timeout = config.Get(kTabletSendTimeout);
   TUSK_TRY(ports.Listen({endpoint, [this](serve::Link link) { return RpcSession::Open(std::move(link), options_); }})
                .WithContext("hbase.port"));
-  publisher_ = std::jthread([this, parent](const std::stop_token& stop) { KeepZnodes(parent, stop); });
+  publisher_ = std::jthread([this, znodes](const std::stop_token& stop) { KeepZnodes(znodes, stop); });
   return OkStatus();
 }
 
@@ -56,17 +62,22 @@ Task<Status> RpcPort::Answer(RpcCall* call) {
 }
 
 // Two servers can take themselves for the first. Either is right, and the first publishes again when the servers change.
-void RpcPort::KeepZnodes(const std::string& parent, const std::stop_token& stop) const {
+// It also mirrors each change of a table, because the server that made the change may have died or have no port.
+void RpcPort::KeepZnodes(const Znodes& znodes, const std::stop_token& stop) const {
   const ServerContext& context = services_.server.context();
-  for (std::vector<std::string> published; !stop.stop_requested();) {
+  for (auto published = std::make_shared<const CatalogView>(); !stop.stop_requested();) {
     const auto view = services_.view();
     const std::vector<std::string> servers = RegionServersOf(*view);
     const std::optional<pb::ServerName> own = RegionServerOf(*view, context.id());
     Status done;
-    if (own && servers != published && !servers.empty() && servers.front() == context.id())
-      done = PublishZnodes(services_.server.coordination(), parent, context.id(), *own, options_.logins != nullptr);
+    if (own && !servers.empty() && servers.front() == context.id()) {
+      const bool has_other_servers =
+          servers != RegionServersOf(*published) || view->servers().size() != published->servers().size();
+      if (has_other_servers) done = znodes.Publish(*own);
+      if (done.ok() && (has_other_servers || view->tables() != published->tables())) done = znodes.Mirror();
+    }
     LOG_IF_EVERY_N(WARNING, !done.ok(), 100) << "cannot write the znodes for HBase's clients, and will try again: " << done;
-    if (done.ok()) published = servers;
+    if (done.ok()) published = view;
     context.follower.AwaitChange(view, std::chrono::milliseconds(500));
   }
 }

@@ -8,6 +8,7 @@
 
 #include "common/serve/protocol_server.h"
 #include "tablets/hbase/rpc/services.h"
+#include "tablets/hbase/rpc/znodes.h"
 #include "tablets/server/call_metrics.h"
 
 namespace tusk::tablets::hbase {
@@ -21,7 +22,7 @@ class RpcPort {
 
  private:
   Task<Status> Answer(RpcCall* call);
-  void KeepZnodes(const std::string& parent, const std::stop_token& stop) const;
+  void KeepZnodes(const Znodes& znodes, const std::stop_token& stop) const;
 
   Services services_;
   CallMetrics& metrics_;

@@ -17,8 +17,8 @@ Result<Region> Services::FindRegion(const Caller& caller, const std::string& nam
   const RegionKey key = RegionKey::Parse(name);
   if (!key.has_start) return NotSupported("a region's encoded name");
   Region region{now->TableByName(std::string(key.table)), nullptr};
-  if (region.table == nullptr)
-    return NotFound("TableNotFoundException: table " + QuoteKey(key.table) + " does not exist; create it first");
+  // Clients forget the region only after this error, and then find that the table is gone.
+  if (region.table == nullptr) return Status(Code::kNotLeader, "table " + QuoteKey(key.table) + " does not exist");
   TUSK_TRY(CheckPermission(caller, region.table->record(), permission));
   TUSK_TRY(CheckIsEnabled(*region.table));
   region.tablet = hbase::FindRegion(*now, *region.table, key);

@@ -1,4 +1,5 @@
-// The znodes in which HBase's clients find the master and the server of hbase:meta.
+// The znodes in which HBase's clients find the master and the server of hbase:meta. Clients before HBase 2 also read the states
+// of tables there, and count the servers.
 //
 // Thread: any.
 #pragma once
@@ -7,13 +8,24 @@
 
 #include "coordination/client/native_client.h"
 #include "tablets/hbase/rpc/hbase.pb.h"
+#include "tablets/server/server_context.h"
 
 namespace tusk::tablets::hbase {
 
-// Errors: kFailedPrecondition if a real HBase uses that parent.
-Status CheckZnodesAreFree(coordination::NativeClient& client, const std::string& parent);
-// Makes them name this server, if it is still alive. With `is_secured`, others can only read them.
-Status PublishZnodes(coordination::NativeClient& client, const std::string& parent, const std::string& server_id,
-                     const pb::ServerName& server, bool is_secured);
+// All changes happen only while this server is alive.
+struct Znodes {
+  // Errors: kFailedPrecondition if a real HBase uses the parent.
+  Status CheckAreFree() const;
+  // Makes them name this server as the master and for hbase:meta.
+  Status Publish(const pb::ServerName& own) const;
+  // Makes the children of `table` and `rs` show the catalog as it is now. Any number of servers may do this at once.
+  Status Mirror() const;
+
+  coordination::NativeClient& client;
+  const ServerContext& context;
+  std::string parent;
+  // Others can then only read the znodes, and cannot list the tables.
+  bool is_secured = false;
+};
 
 }  // namespace tusk::tablets::hbase
