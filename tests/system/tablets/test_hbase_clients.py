@@ -91,6 +91,18 @@ class Faults(unittest.TestCase):
             cluster.restart("down")
             wait_until(lambda node=node: page(cluster, node, "/readyz"), "the server is back")
 
+    def test_a_scan_of_asynchbase_outlasts_a_split(self):
+        cluster = self.enterContext(LocalCluster(*apache_hbase.PORT_FLAGS, "--set", "tablets.split_size=256KiB", nodes=2))
+        table, keys = Server(cluster, 1).create("t", {"f": {}}), [f"r{number:04}" for number in range(600)]
+        table.mutate_rows([(key.encode(), [put("f:q", b"")]) for key in keys])
+        client = self.enterContext(subprocess.Popen(command("Asynchbase", cluster.setting("coordination.client_address"), "resume", "t"),
+                                                    stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True))
+        self.addCleanup(client.kill)
+        self.assertEqual(client.stdout.readline(), "paused\n")
+        table.mutate_rows([(key.encode(), [put("f:large", os.urandom(2000))]) for key in keys])
+        wait_until(lambda: status_of(cluster, 1)["tables"][0]["tablets"] > 2, "splits")
+        self.assertEqual(client.communicate("\n")[0].split(), keys)
+
 
 @pytest.mark.ci
 class Names(unittest.TestCase):

@@ -108,13 +108,30 @@ public class Asynchbase {
         + client.atomicIncrement(new AtomicIncrementRequest(table, b("n"), G, Q)).join(60_000);
   }
 
+  /** Reads two rows, waits for a line, and reads the others. */
+  static void resume(java.util.Scanner lines) throws Exception {
+    Scanner scanner = client.newScanner(table);
+    scanner.setMaxNumRows(2);
+    scanner.setFilter(new ColumnPrefixFilter("q"));
+    List<String> keys = new ArrayList<>();
+    for (List<ArrayList<KeyValue>> page; (page = scanner.nextRows().join(60_000)) != null;) {
+      for (var row : page) keys.add(new String(row.get(0).key()));
+      if (keys.size() != 2) continue;
+      System.out.println("paused");
+      lines.nextLine();
+    }
+    System.out.println(String.join(" ", keys));
+  }
+
   public static void main(String[] words) {
     client = new HBaseClient(words[0]);
     table = b(words[2]);
     // The client's threads would keep the process alive.
     try {
       if (words[1].equals("scenario")) scenario();
-      for (var lines = new java.util.Scanner(System.in); lines.hasNextInt();) System.out.println(count(lines.nextInt()));
+      var lines = new java.util.Scanner(System.in);
+      if (words[1].equals("resume")) resume(lines);
+      while (lines.hasNextInt()) System.out.println(count(lines.nextInt()));
     } catch (Exception e) {
       e.printStackTrace();
       System.exit(1);
