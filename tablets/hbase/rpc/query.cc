@@ -47,7 +47,8 @@ Result<Query> Query::Make(const Table& table, const Read& read, bool reversed) {
 }
 
 Result<Query> Query::Of(const Table& table, const pb::Get& get) {
-  if (get.closest_row_before()) return NotSupported("getRowOrBefore");
+  // On this exception, asynchbase turns to reversed scans of hbase:meta.
+  if (get.closest_row_before()) return NotSupported("getRowOrBefore").WithContext("UnknownProtocolException");
   return Make(table, get, false);
 }
 

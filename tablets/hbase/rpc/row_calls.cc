@@ -240,12 +240,18 @@ class Batch {
   Task<void> AnswerGet(const BatchStep* step) {
     pb::ActionResult& result = AddActionResult(step->group, step->action);
     Status read;
-    if (call_.reply_cells.size() >= kMaxMultiReplyBytes) read = Unavailable("MultiActionResultTooLarge: the reply is full");
+    // Only the Java client, whose calls have a timeout, knows the first exception. gohbase retries if the region is busy.
+    if (call_.reply_cells.size() >= kMaxMultiReplyBytes)
+      read = call_.deadline != TimePoint::max() ? Unavailable("MultiActionResultTooLarge: the reply is full")
+                                                : Status(Code::kResourceExhausted, "the reply is full");
     if (step->action % kGetsPerTurn == kGetsPerTurn - 1) co_await serve::Yield();
     if (read.ok())
       read = co_await ReadRow(&services_, &call_, &RegionOf(*step), &request_.regions(step->group).actions(step->action).get(),
                               result.mutable_result());
-    if (!read.ok()) SetException(read, result.mutable_exception());
+    if (read.ok()) co_return;
+    // gohbase fails the whole batch if an action has both.
+    result.clear_result();
+    SetException(read, result.mutable_exception());
   }
 
   // Changes can be too large together, such as deletions of many wide rows. None of them has been made then.

@@ -15,7 +15,9 @@ struct RegionScanner {
   Scan rows;
   std::optional<MetaScan> meta{};
   UnfinishedRow row{};
-  bool has_read = false;
+  std::string table_id{};
+  // With `follows_rows`, it reads through the router, because its rows are no longer one tablet of this server.
+  bool has_read = false, follows_rows = false;
   size_t batch = SIZE_MAX, max_reply_bytes = 0;
   bool wants_cursor = false, excludes_later_regions = false;
   uint64_t next_call = 0;
@@ -34,7 +36,13 @@ Result<std::shared_ptr<RegionScanner>> OpenRegionScanner(Services& services, con
   const pb::Scan& scan = request.scan();
   TUSK_ASSIGN(const Region region, services.FindRegion(caller, request.region().name(), Permission::kRead));
   TUSK_ASSIGN(Query query, Query::Of(*region.table, scan));
-  const KeyRange bounds = region.is_meta() ? KeyRange() : BoundsOf(scan).Intersect(region.tablet->range);
+  KeyRange own = region.is_meta() ? KeyRange() : region.tablet->range;
+  // asynchbase continues a reversed scan at the first row of the region that hbase:meta has shown it. If that region has been split
+  // since, this is its lower part, and the client would never ask for the upper one.
+  const bool has_skipped_rows =
+      scan.reversed() && !own.end.empty() && scan.start_row() > own.end && !request.handles_heartbeats();
+  if (has_skipped_rows) own.end = scan.start_row();
+  const KeyRange bounds = region.is_meta() ? KeyRange() : BoundsOf(scan).Intersect(own);
   Scan rows{RangeCursor(query.RowsWithin(bounds), scan.reversed()), {}, scan.reversed()};
   auto scanner =
       std::make_shared<RegionScanner>(RegionScanner{caller.user, request.region().name(), std::move(query), std::move(rows)});
@@ -45,7 +53,8 @@ Result<std::shared_ptr<RegionScanner>> OpenRegionScanner(Services& services, con
   if (region.is_meta()) {
     TUSK_ASSIGN(scanner->meta, MetaScan::Begin(services.view(), caller, services.server.context().id(), scan));
   } else {
-    const KeyRange& own = region.tablet->range;
+    scanner->table_id = region.table->id();
+    scanner->follows_rows = has_skipped_rows;
     scanner->excludes_later_regions =
         scanner->query.RowsWithin(scan.reversed() ? KeyRange{"", own.start} : KeyRange{own.end, ""}).empty();
   }
@@ -100,7 +109,19 @@ class ScanStep {
       if (pages > 0 && request_.handles_heartbeats() && Clock::System().Now() >= heartbeat) break;
       if (pages > 0) co_await serve::Yield();
       if (call_.IsCancelled()) co_return Cancelled("the client has stopped waiting");
-      TUSK_CO_TRY(co_await ReadPage());
+      if (scanner_.follows_rows) {
+        TUSK_CO_TRY(co_await ReadMovedPage());
+        continue;
+      }
+      const ScanReply::Mark mark = reply_.mark();
+      const Status read = co_await ReadPage();
+      if (read.ok()) continue;
+      if (read.code() != Code::kNotLeader || !MayFollowRows()) co_return read;
+      if (scanner_.rows.paused) co_return FailedPrecondition("the region has been split or moved within a row; scan again");
+      // The filter begins anew, as it does when the Java client opens another scanner.
+      reply_.Rewind(mark);
+      TUSK_CO_TRY(scanner_.query.Restart());
+      scanner_.follows_rows = true;
     }
     Describe();
     scanner_.row = reply_.Finish();
@@ -110,6 +131,36 @@ class ScanStep {
  private:
   Status ReadMetaPage() {
     return ForEachRow(scanner_.meta->Next(), [this](const RowView& row) { return VisitRow(row, matcher_).status(); });
+  }
+
+  // Only the Java client, which numbers its calls, opens another scanner after a split or a move. gohbase fails the scan, and
+  // asynchbase repeats the call for ever.
+  bool MayFollowRows() const { return request_.has_scanner_id() && !request_.has_next_call_seq(); }
+
+  Task<Status> ReadMovedPage() {
+    constexpr int64_t kRowsPerPage = 128;
+    // gohbase goes on after the region that it names, and would read rows twice if it has learned of the split.
+    if (request_.has_region() && request_.region().name() != scanner_.region)
+      co_return NotFound("UnknownScannerException: the scanner's region has been split");
+    const std::shared_ptr<const Table> table = services_.view()->TableById(scanner_.table_id);
+    if (table == nullptr || table->record().dropped_us() != 0)
+      co_return NotFound("TableNotFoundException: the table has been deleted");
+    TUSK_CO_TRY(CheckPermission(call_.caller, table->record(), Permission::kRead));
+    wire::ReadRequest read;
+    scanner_.query.Ask(&read);
+    Scan ahead{scanner_.rows.cursor, read.filter(), scanner_.rows.reversed, kRowsPerPage, read.columns()};
+    const IsCancelled is_cancelled = [this] { return call_.IsCancelled(); };
+    TUSK_CO_ASSIGN(const wire::RowPage page, co_await services_.router.ReadPage(table.get(), &ahead, is_cancelled));
+    bool wants_more = true;
+    const auto visit = [&](const RowView& row) -> Status {
+      if (!wants_more) return OkStatus();
+      TUSK_ASSIGN(wants_more, VisitRow(row, matcher_));
+      scanner_.rows.cursor.Pass(KeyRange::Row(row.key));
+      return OkStatus();
+    };
+    TUSK_CO_TRY(ForEachRow(page.rows(), visit));
+    if (wants_more) scanner_.rows.cursor = std::move(ahead.cursor);
+    co_return OkStatus();
   }
 
   Task<Status> ReadPage() {
