@@ -43,6 +43,7 @@ Status CatalogView::UpdateTablet(const std::string& id, const std::optional<coor
   TUSK_TRY(ParseRecord(kTabletsPath + "/" + id, node->data, &tablet->record));
   tablet->id = id;
   tablet->version = node->stat.version;
+  tablet->zxid = node->stat.mzxid;
   tablet->range = KeyRange::From(tablet->record.range());
   tablets_by_table_[tablet->record.table()][tablet->range.start] = tablets_[id] = tablet;
   return OkStatus();

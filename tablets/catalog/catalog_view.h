@@ -27,6 +27,8 @@ struct TabletEntry {
   int32_t version = 0;
   wire::TabletRecord record;
   KeyRange range;
+  // The zxid of the record's last change.
+  int64_t zxid = 0;
 };
 
 class CatalogView {

@@ -29,7 +29,7 @@ void EncodeRegionRow(const CatalogView& view, const Table& table, const TabletEn
     columns.emplace_back("serverstartcode", LongBytes(server->start_code()));
   }
   columns.emplace_back("state", server && !table.record().is_disabled() ? "OPEN" : "CLOSED");
-  const std::string name = RegionNameOf(table, tablet);
+  const std::string name = shown_id != 0 ? OrderedRegionNameOf(table, tablet) : RegionNameOf(table, tablet);
   RowView row{name, {}};
   for (const auto& [qualifier, value] : columns) row.cells.push_back({"info", qualifier, 0, value});
   EncodeRow(row, page);
@@ -78,8 +78,8 @@ Result<MetaScan> MetaScan::Begin(std::shared_ptr<const CatalogView> view, const 
   const std::string_view searched_id = RegionKey::Parse(scan.start_row()).id;
   // asynchbase searches with these IDs. It uses up its attempts at once if a region has no server, but pauses if one refuses it.
   if (searched_id == ":" || searched_id == "/") meta.fallback_server_ = own_server;
-  // gohbase, which searches with a colon as the ID, replaces a region in its cache only by one whose ID is not lower. It takes
-  // the region's name from the row's key, so it can be shown an ID that grows with time and is above those of RegionIdOf.
+  // Of two overlapping regions in their caches, gohbase prefers the higher ID and asynchbase the higher name, because HBase's IDs
+  // are times. Both search with a colon, and take a region's name from the row's key. So both can be shown ones that grow.
   if (searched_id == ":") meta.shown_id_ = 6'000'000'000'000 + static_cast<uint64_t>(Clock::System().WallMillis());
   const auto add = [&](Row row) {
     if (IsWithin(row, scan)) scan.reversed() ? meta.left_.push_front(std::move(row)) : meta.left_.push_back(std::move(row));

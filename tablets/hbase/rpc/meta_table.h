@@ -36,7 +36,7 @@ class MetaScan {
 
   std::shared_ptr<const CatalogView> view_;
   std::deque<Row> left_;
-  // The ID that regions show in the place of their own, or 0.
+  // The ID that regions show in the place of their own, together with their ordered names; or 0.
   uint64_t shown_id_ = 0;
   // The server that regions show if they have none, or empty.
   std::string fallback_server_;

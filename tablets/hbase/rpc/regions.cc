@@ -27,6 +27,12 @@ std::string RegionNameOf(const Table& table, const TabletEntry& tablet) {
   return name + "." + text::ToHex(login::Hash(EVP_md5(), name)) + ".";
 }
 
+// The number before the underscore has 19 digits, and begins with a higher one than any ID.
+std::string OrderedRegionNameOf(const Table& table, const TabletEntry& tablet) {
+  const std::string order = std::to_string(6'000'000'000'000'000'000 + static_cast<uint64_t>(tablet.zxid));
+  return table.name() + "," + tablet.range.start + "," + order + "_" + std::to_string(RegionIdOf(tablet)) + ".";
+}
+
 pb::RegionInfo RegionInfoOf(const Table& table, const TabletEntry& tablet) {
   pb::RegionInfo region;
   region.set_id(RegionIdOf(tablet));
@@ -46,8 +52,8 @@ pb::RegionInfo MetaRegionInfo() {
 std::shared_ptr<const TabletEntry> FindRegion(const CatalogView& view, const Table& table, const RegionKey& name) {
   const CatalogView::Tablets& tablets = view.TabletsOf(table.id());
   const auto tablet = tablets.find(name.start);
-  return tablet != tablets.end() && name.id.starts_with(std::to_string(RegionIdOf(*tablet->second)) + ".") ? tablet->second
-                                                                                                           : nullptr;
+  const std::string_view id = name.id.substr(name.id.find('_') + 1);
+  return tablet != tablets.end() && id.starts_with(std::to_string(RegionIdOf(*tablet->second)) + ".") ? tablet->second : nullptr;
 }
 
 std::optional<pb::ServerName> RegionServerOf(const CatalogView& view, const std::string& server) {

@@ -28,6 +28,8 @@ struct RegionKey {
 
 uint64_t RegionIdOf(const TabletEntry& tablet);
 std::string RegionNameOf(const Table& table, const TabletEntry& tablet);
+// Another name of the region, which sorts after those of all regions that it has replaced.
+std::string OrderedRegionNameOf(const Table& table, const TabletEntry& tablet);
 pb::RegionInfo RegionInfoOf(const Table& table, const TabletEntry& tablet);
 pb::RegionInfo MetaRegionInfo();
 // Returns null if the table has no such region now.

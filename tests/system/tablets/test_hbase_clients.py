@@ -87,6 +87,8 @@ class Faults(unittest.TestCase):
         assert_counted(2000, 3)
         for counter, node in enumerate((1, 2), 4):
             cluster.kill(f"node{node}/tabletserver")
+            # asynchbase uses up its attempts without a pause while it is sent to a server that refuses connections.
+            wait_until(lambda: len(cluster.tusk("coord", "ls", "/hbase/rs").split()) == 1, "the server is declared dead")
             assert_counted(2000, counter)
             cluster.restart("down")
             wait_until(lambda node=node: page(cluster, node, "/readyz"), "the server is back")
