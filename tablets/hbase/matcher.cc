@@ -40,7 +40,7 @@ void Matcher::BeginRow(std::string_view row) {
   is_key_rejected_ = filter_->IsDone() || filter_->RejectsKey(row);
 }
 
-Result<CellStep> Matcher::Count(std::string_view row, const Cell& cell, CellStep step) {
+Result<CellStep> Matcher::Count(std::string_view row, const Cell& cell, const CellStep& step) {
   if (cell.family != family_) {
     family_ = cell.family;
     cells_of_family_ = 0;
@@ -63,14 +63,16 @@ Result<CellStep> Matcher::Count(std::string_view row, const Cell& cell, CellStep
   return step;
 }
 
-Result<CellStep> Matcher::Send(std::string_view row, const Cell& cell, CellStep step) {
+Result<CellStep> Matcher::Send(std::string_view row, const Cell& cell, const CellStep& step) {
   sent_bytes_ += CountedBytes(cell);
   if (sent_bytes_ > kMaxRowBytes) return RowTooLarge(row);
-  TUSK_ASSIGN(const CellStep wanted, results_->Visit(row, cell));
-  if (wanted.skip == Skip::kRow) return wanted;
-  step.pauses = wanted.pauses;
-  if (step.pauses) sent_bytes_ = 0;
-  return step;
+  Result<CellStep> wanted = results_->Visit(row, cell);
+  if (wanted.ok() && wanted->pauses) sent_bytes_ = 0;
+  if (wanted.ok() && wanted->skip != Skip::kRow) {
+    wanted->skip = step.skip;
+    wanted->qualifier = step.qualifier;
+  }
+  return wanted;
 }
 
 Result<bool> Matcher::EndRow(std::string_view row) {

@@ -36,8 +36,8 @@ class Matcher final : public CellVisitor {
   std::optional<CellStep> Exclude(const Cell& cell) const;
   void BeginRow(std::string_view row);
   // Takes a cell that the filter has included, and the filter's step.
-  Result<CellStep> Count(std::string_view row, const Cell& cell, CellStep step);
-  Result<CellStep> Send(std::string_view row, const Cell& cell, CellStep step);
+  Result<CellStep> Count(std::string_view row, const Cell& cell, const CellStep& step);
+  Result<CellStep> Send(std::string_view row, const Cell& cell, const CellStep& step);
   Status SendWholeRow();
   Status CheckFilter() const { return filter_ != nullptr && filter_->failure != nullptr ? *filter_->failure : OkStatus(); }
 

@@ -1,6 +1,9 @@
 #include "tablets/model/cell_key.h"
 
+#include <endian.h>
 #include <glog/logging.h>
+
+#include <cstring>
 
 #include "common/base/byte_codec.h"
 
@@ -66,7 +69,9 @@ std::optional<CellKeyParts> SplitCellKey(std::string_view key, size_t row_prefix
   const size_t qualifier = family_end + 1 + kGenerationBytes;
   if (key.size() < qualifier + kTimestampBytes) return std::nullopt;
   const std::string_view column = key.substr(0, key.size() - kTimestampBytes), escaped = column.substr(qualifier);
-  const uint64_t inverted = BigEndian(key.substr(column.size()));
+  uint64_t inverted = 0;
+  std::memcpy(&inverted, key.data() + column.size(), sizeof inverted);
+  inverted = be64toh(inverted);
   if (escaped.empty() || EscapedSize(escaped) != escaped.size() || inverted > INT64_MAX) return std::nullopt;
   return CellKeyParts{.row_prefix = key.substr(0, family),
                       .column_prefix = column,

@@ -42,8 +42,9 @@ Result<RowReader::Pause> RowReader::Resume(CheckedIterator& cells, CellVisitor& 
                                            const CellStep& step) {
   at_ = std::move(position);
   deletions_before_row_ = SkippedDeletions();
-  TUSK_ASSIGN(const CellKeyParts cell, Split(cells));
-  TakeStep(cells, cell, step);
+  const std::optional<CellKeyParts> cell = Split(cells);
+  if (!cell) return DamagedKey(View(cells.key()));
+  TakeStep(cells, *cell, step);
   return ReadRest(cells, visitor);
 }
 
@@ -51,7 +52,9 @@ Result<RowReader::Pause> RowReader::ReadRest(CheckedIterator& cells, CellVisitor
   auto span = plan_.columns.begin();
   while (cells.Valid() && cells.key().starts_with(at_.row_prefix)) {
     TUSK_TRY(CacheOnly::Check(bytes_scanned_));
-    TUSK_ASSIGN(const CellKeyParts cell, Split(cells));
+    const std::optional<CellKeyParts> parts = Split(cells);
+    if (!parts) return DamagedKey(View(cells.key()));
+    const CellKeyParts& cell = *parts;
     const std::string_view column = cell.column_prefix.substr(at_.row_prefix.size());
     while (span != plan_.columns.end() && span->last <= column) ++span;
     if (span == plan_.columns.end() || at_.shown_cells >= plan_.max_cells) {
@@ -66,26 +69,28 @@ Result<RowReader::Pause> RowReader::ReadRest(CheckedIterator& cells, CellVisitor
                                        : SkipTo(cells, at_.column_prefix, CellKey("", plan_.newest_us));
     } else {
       TUSK_TRY(CacheOnly::Check(bytes_scanned_ + cells.value().size()));
-      TUSK_ASSIGN(const CellStep step, visitor.Visit(at_.key, ToCell(cell, View(cells.value()))));
+      const Result<CellStep> step = visitor.Visit(at_.key, ToCell(cell, View(cells.value())));
+      if (!step.ok()) return step.status();
       ++at_.shown_versions;
       ++at_.shown_cells;
-      if (step.pauses) return Pause(step);
-      TakeStep(cells, cell, step);
+      if (step->pauses) return Pause(*step);
+      TakeStep(cells, cell, *step);
     }
   }
   TUSK_TRY(cells.status());
   return Pause();
 }
 
-Result<CellKeyParts> RowReader::Split(const CheckedIterator& cells) {
-  const std::optional<CellKeyParts> cell = SplitCellKey(View(cells.key()), at_.row_prefix.size());
-  if (!cell || cell->family.starts_with(kAfterAllKeys)) return DamagedKey(View(cells.key()));
+std::optional<CellKeyParts> RowReader::Split(const CheckedIterator& cells) {
+  std::optional<CellKeyParts> cell = SplitCellKey(View(cells.key()), at_.row_prefix.size());
+  if (cell && cell->family.starts_with(kAfterAllKeys)) cell.reset();
+  if (!cell) return cell;
   if (family_ == nullptr || family_->generation != cell->generation) family_ = table_.FindFamily(cell->family, cell->generation);
   if (cell->column_prefix != at_.column_prefix) {
     at_.column_prefix = cell->column_prefix;
     at_.passed_versions = at_.shown_versions = 0;
   }
-  return *cell;
+  return cell;
 }
 
 Cell RowReader::ToCell(const CellKeyParts& parts, std::string_view value) {

@@ -39,7 +39,8 @@ class RowReader {
 
  private:
   Result<Pause> ReadRest(CheckedIterator& cells, CellVisitor& visitor);
-  Result<CellKeyParts> Split(const CheckedIterator& cells);
+  // Returns nothing for a damaged key.
+  std::optional<CellKeyParts> Split(const CheckedIterator& cells);
   Cell ToCell(const CellKeyParts& parts, std::string_view value);
   // Moves on from a cell that has been shown.
   void TakeStep(CheckedIterator& cells, const CellKeyParts& cell, const CellStep& step);

@@ -46,7 +46,7 @@ void AppendCell(std::string_view row, const Cell& cell, std::string* block) {
   const size_t before = block->size();
   block->resize(before + 12 + key_bytes + cell.value.size());
   char* out = block->data() + before;
-  const auto put = [&](std::string_view text) { out = std::ranges::copy(text, out).out; };
+  const auto put = [&](std::string_view text) { out += text.copy(out, text.size()); };
   const auto put_number = [&](auto big_endian) { put({reinterpret_cast<const char*>(&big_endian), sizeof big_endian}); };
   put_number(htobe32(static_cast<uint32_t>(8 + key_bytes + cell.value.size())));
   put_number(htobe32(static_cast<uint32_t>(key_bytes)));

@@ -14,6 +14,8 @@ constexpr size_t kLargeRowBytes = 64 << 10;
 ScanReply::ScanReply(const ReplyLimits& limits, UnfinishedRow row, pb::ScanResponse* response, std::string* cells)
     : limits_(limits), row_(std::move(row)), response_(*response), cells_(*cells) {
   cells_ = std::exchange(row_.unsent, {});
+  // Most replies then need not grow, and the allocator still serves this size from its heap.
+  cells_.reserve(120 << 10);
 }
 
 Result<CellStep> ScanReply::Visit(std::string_view row, const Cell& cell) {
