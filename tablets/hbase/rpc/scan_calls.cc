@@ -10,7 +10,7 @@ namespace tusk::tablets::hbase {
 struct RegionScanner {
   bool done() const { return !rows.paused && (query.matcher().IsDone() || (meta ? meta->done() : rows.done())); }
 
-  std::string user, region;
+  std::string region;
   Query query;
   Scan rows;
   std::optional<MetaScan> meta{};
@@ -18,18 +18,17 @@ struct RegionScanner {
   std::string table_id{};
   // With `follows_rows`, it reads through the router, because its rows are no longer one tablet of this server.
   bool has_read = false, follows_rows = false;
-  size_t batch = SIZE_MAX, max_reply_bytes = 0;
+  size_t batch = SIZE_MAX, max_reply_bytes = 0, request_bytes = 0;
   bool wants_cursor = false, excludes_later_regions = false;
   uint64_t next_call = 0;
-  TimePoint last_use{};
 };
 
 namespace {
 
-constexpr size_t kMaxOpenScanners = 10'000, kMaxScanReplyBytes = 2 << 20;
+constexpr size_t kMaxScanReplyBytes = 2 << 20;
 // Asynchronous clients renew a paused scanner within this time.
 constexpr uint32_t kAnnouncedLeaseMillis = 60'000;
-constexpr std::chrono::milliseconds kHeartbeatInterval{500}, kMaxScannerPause{int64_t{5} * kAnnouncedLeaseMillis};
+constexpr std::chrono::milliseconds kHeartbeatInterval{500};
 
 Result<std::shared_ptr<RegionScanner>> OpenRegionScanner(Services& services, const Caller& caller,
                                                          const pb::ScanRequest& request) {
@@ -44,11 +43,11 @@ Result<std::shared_ptr<RegionScanner>> OpenRegionScanner(Services& services, con
   if (has_skipped_rows) own.end = scan.start_row();
   const KeyRange bounds = region.is_meta() ? KeyRange() : BoundsOf(scan).Intersect(own);
   Scan rows{RangeCursor(query.RowsWithin(bounds), scan.reversed()), {}, scan.reversed()};
-  auto scanner =
-      std::make_shared<RegionScanner>(RegionScanner{caller.user, request.region().name(), std::move(query), std::move(rows)});
+  auto scanner = std::make_shared<RegionScanner>(RegionScanner{request.region().name(), std::move(query), std::move(rows)});
   if (scan.batch() > 0) scanner->batch = static_cast<size_t>(scan.batch());
   scanner->max_reply_bytes =
       std::min(kMaxScanReplyBytes, scan.max_result_size() > 0 ? static_cast<size_t>(scan.max_result_size()) : SIZE_MAX);
+  scanner->request_bytes = request.ByteSizeLong();
   scanner->wants_cursor = scan.need_cursor();
   if (region.is_meta()) {
     TUSK_ASSIGN(scanner->meta, MetaScan::Begin(services.view(), caller, services.server.context().id(), scan));
@@ -62,27 +61,8 @@ Result<std::shared_ptr<RegionScanner>> OpenRegionScanner(Services& services, con
 }
 
 Result<std::shared_ptr<RegionScanner>> TakeScanner(Services& services, const Caller& caller, uint64_t id) {
-  const std::lock_guard lock(services.scanners_mutex);
-  const auto found = services.scanners.find(id);
-  if (found == services.scanners.end() || found->second->user != caller.user)
-    return NotFound("UnknownScannerException: the scanner has ended, has failed, or has made room for newer ones");
-  return std::move(services.scanners.extract(found).mapped());
-}
-
-void KeepScanner(Services& services, uint64_t id, std::shared_ptr<RegionScanner> scanner) {
-  const TimePoint now = services.server.context().Now();
-  scanner->last_use = now;
-  const std::lock_guard lock(services.scanners_mutex);
-  if (now >= services.next_scanner_expiry) {
-    std::erase_if(services.scanners, [&](const auto& entry) { return now - entry.second->last_use > kMaxScannerPause; });
-    services.next_scanner_expiry = now + kMaxScannerPause;
-  }
-  if (services.scanners.size() >= kMaxOpenScanners) {
-    TimePoint oldest = now;
-    for (const auto& entry : services.scanners) oldest = std::min(oldest, entry.second->last_use);
-    std::erase_if(services.scanners, [&](const auto& entry) { return entry.second->last_use <= oldest + (now - oldest) / 2; });
-  }
-  services.scanners[id] = std::move(scanner);
+  if (std::shared_ptr<RegionScanner> scanner = services.scanners.Take(id, caller.user)) return scanner;
+  return NotFound("UnknownScannerException: the scanner has ended, has failed, or has made room for newer ones");
 }
 
 ReplyLimits LimitsOfReply(const RegionScanner& scanner, const pb::ScanRequest& request) {
@@ -238,8 +218,11 @@ Task<Status> ServeScan(Services* services, RpcCall* call) {
     ScanStep step(*services, *call, *scanner, request, response);
     TUSK_CO_TRY(co_await step.Run());
   }
-  if (request.renew() || (response.more_results() && response.more_results_in_region() && !request.close_scanner()))
-    KeepScanner(*services, response.scanner_id(), std::move(scanner));
+  if (request.renew() || (response.more_results() && response.more_results_in_region() && !request.close_scanner())) {
+    const size_t bytes = scanner->request_bytes + scanner->row.unsent.size();
+    services->scanners.Keep(
+        {response.scanner_id(), call->caller.user, std::move(scanner), bytes, services->server.context().Now()});
+  }
   call->reply = response.SerializeAsString();
   co_return OkStatus();
 }

@@ -12,6 +12,7 @@
 #include "tablets/hbase/rpc/meta_table.h"
 #include "tablets/hbase/rpc/query.h"
 #include "tablets/hbase/rpc/session.h"
+#include "tablets/hbase/rpc/waiting_scanners.h"
 #include "tablets/server/loop_router.h"
 #include "tablets/server/tablet_server.h"
 
@@ -23,8 +24,6 @@ struct Region {
   std::shared_ptr<const Table> table;
   std::shared_ptr<const TabletEntry> tablet;
 };
-
-struct RegionScanner;
 
 class Services {
  public:
@@ -55,11 +54,7 @@ class Services {
   TabletServer& server;
   LoopRouter& router;
   std::map<std::string, Method, std::less<>> methods;
-
-  // A client's next call may come over another connection. A scanner is taken out while a call uses it.
-  std::mutex scanners_mutex;
-  std::map<uint64_t, std::shared_ptr<RegionScanner>> scanners;
-  TimePoint next_scanner_expiry;
+  WaitingScanners scanners;
 };
 
 void AddRowCalls(Services& services);
