@@ -1,6 +1,7 @@
 #include "tablets/hbase/rpc/schemas.h"
 
 #include <algorithm>
+#include <set>
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
@@ -117,7 +118,10 @@ Result<wire::TableRecord> WithSchema(wire::TableRecord table, const pb::TableSch
   if (!drops.empty()) {
     TUSK_ASSIGN(table, ModifyFamilies(std::move(table), drops));
   }
+  std::set<std::string_view> names;
   for (const pb::FamilySchema& family : schema.families()) {
+    if (!names.insert(family.name()).second)
+      return InvalidArgument("the column family " + QuoteKey(family.name()) + " is given twice; give it once");
     TUSK_ASSIGN(table, WithFamily(std::move(table), family));
   }
   TUSK_ASSIGN(*table.mutable_tuning(), TuningOf(schema));
