@@ -52,7 +52,8 @@ Status CheckDisabled(const Table& table) {
 }
 
 Status CheckNewTableName(Session& session, const TableNameParts& name) {
-  TUSK_TRY(name.Check());
+  // HBase reserves this name, but the release 0.2.0 took it.
+  if (name.space != kDefaultNamespace || name.qualifier != "zookeeper") TUSK_TRY(name.Check());
   if (name.space == kDefaultNamespace) return OkStatus();
   if (name.space == kSystemNamespace) return {Code::kUnimplemented, "a table in the namespace hbase is not supported"};
   TUSK_ASSIGN(const bool exists, session.tables.HasNamespace(name.space));

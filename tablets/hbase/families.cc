@@ -5,7 +5,6 @@
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
-#include "tablets/hbase/names.h"
 #include "tablets/model/key_range.h"
 
 namespace tusk::tablets::hbase {
@@ -88,7 +87,6 @@ Result<admin::Table> ToTableDefinition(const ThriftValue& descriptors) {
   for (const ThriftValue& descriptor : descriptors.parts) {
     std::string name = descriptor["name"].bytes;
     if (name.ends_with(':')) name.pop_back();
-    TUSK_TRY(CheckNewFamilyName(name));
     const std::string context = "column family " + QuoteKey(name);
     if (table.column_families().contains(name)) return InvalidArgument(context + " is given twice; give it once");
     Result<admin::ColumnFamily> family = ToFamily(descriptor);
