@@ -210,7 +210,11 @@ class LocalCluster:
         return self.tusk("sql", "--csv", "-c", statement).splitlines()[1:]
 
     def sql_address(self) -> tuple[str, int]:
-        host, port = self.setting("sql.address").rsplit(":", 1)
+        [address] = json.loads(self.tusk("config", "--json", "sql.address"))
+        # The default is the address of this machine's own PostgreSQL.
+        if address["origin"] == "default":
+            raise CommandFailed("the cluster has no SQL gateway; build sql_programs")
+        host, port = address["value"].rsplit(":", 1)
         return host, int(port)
 
     def setting(self, name: str) -> str:
