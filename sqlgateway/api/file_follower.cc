@@ -1,4 +1,5 @@
-// The files of an external table for a stream. A file is known by its inode, and a position in it is a number of rows.
+// The files of an external table for a stream. A file is known by its inode, and a position in it is a number of rows,
+// with the length up to which the file is being read.
 #include <charconv>
 #include <map>
 #include <utility>
@@ -14,6 +15,7 @@ namespace {
 
 constexpr std::chrono::milliseconds kListFilesEvery{500};
 constexpr const char* kUnfinishedFile = "unfinished";
+constexpr std::string_view kBeforeFileLength = " of ", kAfterLastRow = " ended";
 
 struct FileEngines {
   std::shared_ptr<dfs::FileSystem> files;
@@ -71,6 +73,9 @@ class ExternalFileReader final : public FileReader {
                      const std::string& position)
       : engines_(std::move(engines)), files_(std::move(files)), id_(std::move(id)), is_unfinished_(position == kUnfinishedFile) {
     std::from_chars(position.data(), position.data() + position.size(), row_);
+    if (const size_t length = position.find(kBeforeFileLength); length != position.npos)
+      std::from_chars(position.data() + length + kBeforeFileLength.size(), position.data() + position.size(), length_);
+    has_ended_ = position.ends_with(kAfterLastRow);
   }
   ExternalFileReader(const ExternalFileReader&) = delete;
   ~ExternalFileReader() override { Close(); }
@@ -87,10 +92,15 @@ class ExternalFileReader final : public FileReader {
       return End::kLater;
     ++engines_->reads;
     const Result<End> end = Give(rows, take);
-    if (!end.ok() || *end == End::kEnded) Close();
+    has_ended_ = end.ok() && *end == End::kEnded;
+    if (!end.ok() || has_ended_) Close();
     return end.ok() ? end : FileErrorForStream(end.status());
   }
-  std::string position() const override { return is_unfinished_ ? kUnfinishedFile : std::to_string(row_); }
+  std::string position() const override {
+    if (is_unfinished_) return kUnfinishedFile;
+    return std::to_string(row_).append(kBeforeFileLength).append(std::to_string(length_)).append(has_ended_ ? kAfterLastRow : "");
+  }
+  uint64_t length() const override { return length_; }
 
  private:
   // Returns kMore if the file can be read now.
@@ -103,11 +113,28 @@ class ExternalFileReader final : public FileReader {
       return NotFound("a file of " + files_->table_name() + " was removed before the stream had read all of it");
     const engine::FileRange range = engine::RangeOf(found->second);
     is_unfinished_ = range.end == 0 && row_ == 0;
+    if (is_unfinished_) {
+      length_ = 0;
+      has_ended_ = false;
+    }
     if (range.end == 0) return End::kUnfinished;
     file_ = found->second;
+    if (has_ended_ && file_.size <= length_) return End::kEnded;
+    if (has_ended_ && row_ > 0) TUSK_TRY(CheckLastRowWasWhole());
+    if (std::exchange(has_ended_, false) || length_ == 0) length_ = file_.size;
+    file_.size = length_;
     // With an end, the scan refuses another file that has taken this path.
     engine::SetRange({.inode = range.inode, .end = file_.size}, &file_);
     return End::kMore;
+  }
+
+  Status CheckLastRowWasWhole() const {
+    TUSK_ASSIGN(const auto in, engines_->files->Open(path()));
+    std::byte last{};
+    TUSK_TRY(in->ReadAt(length_ - 1, std::span(&last, 1)));
+    if (last == std::byte{'\n'}) return OkStatus();
+    return Corruption(path() + " has grown after its last row was delivered without a line end; let its writer end each append " +
+                      "with a row, or write the file under a name that begins with _ and then rename it");
   }
 
   Result<End> Give(uint64_t rows, const TableFollower::Take& take) {
@@ -155,8 +182,10 @@ class ExternalFileReader final : public FileReader {
   const std::string id_;
   // The file has not been seen closed yet.
   bool is_unfinished_;
+  // Whether all rows within `length_` have been read.
+  bool has_ended_ = false;
   tables::DataFile file_;
-  uint64_t row_ = 0, waited_at_ = UINT64_MAX;
+  uint64_t row_ = 0, length_ = 0, waited_at_ = UINT64_MAX;
   std::unique_ptr<FileRows> rows_;
 };
 

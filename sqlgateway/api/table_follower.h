@@ -63,6 +63,8 @@ class FileReader {
   virtual ~FileReader() = default;
   virtual Result<End> Read(uint64_t rows, const TableFollower::Take& take) = 0;
   virtual std::string position() const = 0;
+  // After kEnded, the length up to which it has read the file. If the file grows, a later Read goes on.
+  virtual uint64_t length() const = 0;
 };
 
 // Finds the files of an external table as they appear.

@@ -92,7 +92,10 @@ class FileSplitReader final : public stream::SplitReader<Row> {
   Result<stream::ReadEnd> Read(uint64_t records, stream::Time clock, stream::Receiver<Row>& out) override {
     if (!input_.was_opened() || input_.HasChanged()) TUSK_TRY(input_.Open());
     TUSK_ASSIGN(const FileReader::End end, file_->Read(records, EmitRows(row_, clock, out)));
-    if (end == FileReader::End::kEnded) return stream::ReadEnd::kEnded;
+    if (end == FileReader::End::kEnded) {
+      // The fingerprint of a finished file must not cover bytes that are still to be read.
+      return file_->length() > 0 && file_->length() < input_.length() ? stream::ReadEnd::kComing : stream::ReadEnd::kEnded;
+    }
     if (end == FileReader::End::kUnfinished) return stream::ReadEnd::kResting;
     return end == FileReader::End::kMore ? stream::ReadEnd::kMore : stream::ReadEnd::kComing;
   }
@@ -114,6 +117,7 @@ class TableFileList final : public stream::FileList {
   Result<std::shared_ptr<const stream::FileListing>> ListFiles() override;
   Result<bool> IsDeleted(uint64_t inode) override { return stream::IsInodeDeleted(*follower_.table().files, inode); }
   uint32_t GroupOfFile(uint64_t inode) const override { return stream::SpreadGroup(static_cast<uint32_t>(inode)); }
+  bool continues_finished_files() const override { return true; }
   size_t max_open_files() const override { return FileFollower::kMaxOpenFiles; }
   stream::InputFile FileOf(const std::string& split) const;
 
@@ -177,7 +181,7 @@ class ExternalTableSource final : public stream::Source<Row> {
   table_stream_internal::TableFileList files_{follower_.get()};
 };
 
-// Delivers the rows of each file of an external table once, when the file has been closed, and keeps watching for new files.
+// Delivers the rows of each file of an external table once, when the file has been closed, and keeps watching for new files and rows.
 template <TableRow Row>
 std::shared_ptr<ExternalTableSource<Row>> RowsOfFiles(stream::Environment& env, std::string table) {
   return std::make_shared<ExternalTableSource<Row>>(table_stream_internal::FollowFiles(env, std::move(table), FieldsOf<Row>()));

@@ -52,9 +52,13 @@ TEST_F(TableStreams, GiveEachRowOfAnExternalTableOnceThroughAKill) {
   write(6);
   EXPECT_TRUE(Gets("/out/counts", 140'000));
   EXPECT_GE(cluster_.Newest().failed_attempts, 1u);
+  const auto appended = cluster_.fs().Append("/in/0").value();
+  ASSERT_TRUE(appended->Write(std::string_view(";140001;31.12.2026\n")).ok());
+  ASSERT_TRUE(appended->Close().ok());
+  EXPECT_TRUE(Gets("/out/counts", 140'001));
   ASSERT_TRUE(dfs::WriteWholeFile(cluster_.fs(), "/in/bad", "id;note\n1,5;x\n", {}).ok());
   EXPECT_THAT(EndOf(std::move(stream)).text, ::testing::HasSubstr("/in/bad, line 2"));
-  EXPECT_TRUE(LinesIn("/out/counts") == Once(140'000));
+  EXPECT_TRUE(LinesIn("/out/counts") == Once(140'001));
 }
 
 TEST_F(TableStreams, FindTheWarehouseOfTheirSettingsAndWriteRowsAsJson) {

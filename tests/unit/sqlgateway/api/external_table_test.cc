@@ -90,6 +90,33 @@ TEST_F(ExternalTables, StayKnownToAStreamWhileAFileIsWritten) {
   EXPECT_EQ(read_, "1:2.0000:01 ");
 }
 
+TEST_F(ExternalTables, GiveAStreamAppendedRowsUnlessTheLastOneWasCut) {
+  const auto follower = FileFollower::Make(Described<FileSale>("sales"), clock_);
+  const auto append = [&](const std::string& text) {
+    const auto writer = files_->Append("/in/shop=01/a").value();
+    ASSERT_TRUE(writer->Write(std::as_bytes(std::span(text))).ok());
+    ASSERT_TRUE(writer->Close().ok());
+    clock_.Advance(std::chrono::seconds(1));
+  };
+  std::string position;
+  const auto read = [&](uint64_t rows) {
+    const auto reader = follower->Open(follower->Files().value().at(0), position).value();
+    const Status status = ReadRows(*reader, rows).status();
+    position = reader->position();
+    return status.code();
+  };
+  Write("/in/shop=01/a", "id,price\n1,2\n");
+  EXPECT_EQ(read(9), Code::kOk);
+  EXPECT_EQ(read(9), Code::kOk);
+  append("3,4\n5,6");
+  // This read stops before it finds that the last row has no line end.
+  EXPECT_EQ(read(2), Code::kOk);
+  append("7\n8,9\n");
+  EXPECT_EQ(read(9), Code::kOk);
+  EXPECT_EQ(read(9), Code::kCorruption);
+  EXPECT_EQ(read_, "1:2.0000:01 3:4.0000:01 5:6.0000:01 ");
+}
+
 TEST_F(ExternalTables, StopAStreamAtARowThatDoesNotFit) {
   Write("/in/shop=01/a", "id,price\n1,2\n19.99,3\n");
   const auto follower = FileFollower::Make(Described<FileSale>("sales"), clock_);
