@@ -12,6 +12,7 @@
 
 #include "mapreduce/datastream/key_group.h"
 #include "mapreduce/records/codec.h"
+#include "mapreduce/records/composite_types.h"
 
 namespace tusk::stream {
 
@@ -38,33 +39,35 @@ struct OwnedOf<std::tuple<T...>> {
 template <class T>
 using Owned = typename keys_internal::OwnedOf<std::remove_cvref_t<T>>::Type;
 
+// Whether a T can be kept as it is: no part of it points into the record that it came with. `Outer` are the types that contain it,
+// because a struct can contain a vector of itself.
+template <class T, class... Outer>
+constexpr bool Owning();
+
 namespace keys_internal {
-template <class T>
-struct OwningParts : std::true_type {};
-template <class... T>
-struct OwningParts<std::tuple<T...>>;
+template <class T, class... Outer>
+inline constexpr bool kOwningFields = !std::is_same_v<T, std::string_view>;
+template <class... T, class... Outer>
+inline constexpr bool kOwningFields<std::tuple<T...>, Outer...> = (Owning<std::remove_cvref_t<T>, Outer...>() && ...);
+template <class A, class B, class... Outer>
+inline constexpr bool kOwningFields<std::pair<A, B>, Outer...> = kOwningFields<std::tuple<A, B>, Outer...>;
 }  // namespace keys_internal
 
-// Whether a T can be kept as it is: no part of it points into the record that it came with.
-template <class T>
+template <class T, class... Outer>
 constexpr bool Owning() {
-  if constexpr (mr::codec_internal::HasParts<T>) {
-    return keys_internal::OwningParts<decltype(T::Parts(std::declval<T&>()))>::value;
+  using namespace mr::codec_internal;
+  if constexpr ((std::is_same_v<T, Outer> || ...)) {
+    return true;
+  } else if constexpr (HasParts<T>) {
+    return keys_internal::kOwningFields<decltype(T::Parts(std::declval<T&>())), T, Outer...>;
+  } else if constexpr (kIsVector<T> || kIsSet<T> || kIsMap<T> || kIsOptional<T>) {
+    return Owning<typename T::value_type, Outer...>();
   } else {
-    return keys_internal::OwningParts<std::remove_cvref_t<T>>::value;
+    return keys_internal::kOwningFields<std::remove_cvref_t<T>, Outer...>;
   }
 }
 template <class T>
 inline constexpr bool kOwning = std::is_same_v<T, std::string_view> || Owning<T>();
-
-namespace keys_internal {
-template <class... T>
-struct OwningParts<std::tuple<T...>>
-    : std::bool_constant<((!std::is_same_v<std::remove_cvref_t<T>, std::string_view> && Owning<std::remove_cvref_t<T>>()) &&
-                          ...)> {};
-template <class A, class B>
-struct OwningParts<std::pair<A, B>> : OwningParts<std::tuple<A, B>> {};
-}  // namespace keys_internal
 
 // For tables in memory; what is stored has KeyGroupOf.
 struct KeyHash {

@@ -18,6 +18,7 @@
 #include "mapreduce/datastream/member_names.h"
 #include "mapreduce/datastream/time.h"
 #include "mapreduce/records/codec_types.h"
+#include "mapreduce/records/composite_types.h"
 
 namespace tusk::stream {
 
@@ -149,6 +150,9 @@ std::string StoredType() {
     (std::make_index_sequence<std::tuple_size_v<Parts>>());
     is_being_described = false;
     return text;
+  } else if constexpr (mr::codec_internal::kIsSet<T> || mr::codec_internal::kIsMap<T>) {
+    // The release 0.2.0 has stored only the name.
+    return TypeName(typeid(T)) + "{" + StoredType<typename T::value_type>() + "}";
   } else {
     return layout_internal::Describe<T>::Text();
   }

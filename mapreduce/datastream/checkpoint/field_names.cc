@@ -48,6 +48,17 @@ std::string WithoutFieldNames(std::string_view type) {
   return bare;
 }
 
+std::string WithoutElementTypes(std::string_view type) {
+  std::string bare;
+  size_t depth = 0;
+  for (const char c : type) {
+    if (c == '{' && (depth > 0 || bare.ends_with('>'))) ++depth;
+    if (depth == 0) bare += c;
+    if (c == '}' && depth > 0) --depth;
+  }
+  return bare;
+}
+
 std::optional<std::string> FindMovedField(std::string_view stored, std::string_view now) {
   const auto before = PlacesOfFields(stored);
   for (const auto& [name, places] : PlacesOfFields(now)) {

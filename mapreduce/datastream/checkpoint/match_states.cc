@@ -23,7 +23,11 @@ std::string NameOfState(const StateDescriptor& state) {
   return state.name.empty() ? "an unnamed " + TypeOfState(state) : "the state \"" + state.name + "\"";
 }
 
-bool HaveSameBytes(const std::string& a, const std::string& b) { return WithoutFieldNames(a) == WithoutFieldNames(b); }
+// Either may be from the release 0.2.0, which did not describe the elements of a map.
+bool HaveSameBytes(const std::string& a, const std::string& b) {
+  const std::string one = WithoutFieldNames(a), other = WithoutFieldNames(b);
+  return one == other || WithoutElementTypes(one) == other || one == WithoutElementTypes(other);
+}
 
 bool CanRead(const std::string& stored_type, const std::string& type) {
   return HaveSameBytes(stored_type, type) || Widening::Between(stored_type, type).has_value();

@@ -25,6 +25,13 @@ TEST(StoredType, DescribesTheBytesAndTheNamesOfFields) {
   EXPECT_EQ(StoredType<Tree>(), "(name: string, children: [...])");
 }
 
+TEST(Owning, FindsViewsInContainers) {
+  EXPECT_TRUE((kOwning<Tree> && kOwning<std::string_view> && kOwning<std::map<std::string, std::vector<int>>>));
+  EXPECT_FALSE(kOwning<std::vector<std::string_view>>);
+  EXPECT_FALSE((kOwning<std::pair<int, std::optional<std::string_view>>>));
+  EXPECT_FALSE((kOwning<std::map<std::string_view, int>>));
+}
+
 struct WithBase : Window {
   int first = 0, second = 0;
 };
@@ -153,6 +160,19 @@ TEST(MatchStates, RefusesFieldsThatHaveTradedPlaces) {
   const std::string before = StoredType<CountAndTotal>(), swapped = StoredType<TotalAndCount>();
   EXPECT_THAT(Matched({.key = before}, {.key = swapped}), HasSubstr("has moved in its key"));
   EXPECT_THAT(Matched({.accumulator = before}, {.accumulator = swapped}), HasSubstr("has moved in its accumulator"));
+}
+
+TEST(MatchStates, RefusesOtherFieldsInTheValuesOfAMap) {
+  const std::string stored = StoredType<std::map<std::string, CountAndTotal>>();
+  // The struct keeps its name when a program changes it.
+  const std::string name = stored.substr(0, stored.find('{'));
+  const auto with = [&](const std::string& value) { return StateLayout{.accumulator = name + "{(string, " + value + ")}"}; };
+  const StateLayout before = with(StoredType<CountAndTotal>());
+  EXPECT_EQ(before.accumulator, stored);
+  EXPECT_EQ(Matched(before, before), "");
+  EXPECT_EQ(Matched({.accumulator = name}, before), "");
+  EXPECT_THAT(Matched(before, with(StoredType<TotalAndCount>())), HasSubstr("has moved"));
+  EXPECT_THAT(Matched(before, with("(count: int32, total: string)")), HasSubstr("the program now has"));
 }
 
 TEST(MatchStates, RefusesARowOfPythonWhoseFieldsWereMovedOrRenamed) {
