@@ -41,7 +41,9 @@ class AclSettingClient final : public coordination::NativeClient {
 };
 
 // A parent comes before its children, so that nobody else can add one that the listing misses.
-Status SetAclBelow(coordination::NativeClient& client, const std::string& path, const std::string& acl) {
+Status SetAclBelow(coordination::NativeClient& client, const std::string& path,
+                   const std::function<std::string(const std::string&)>& acl_of) {
+  const std::string acl = acl_of(path);
   coordination::Operation set;
   set.kind = coordination::OperationKind::kSetAcl;
   set.path = path;
@@ -50,7 +52,8 @@ Status SetAclBelow(coordination::NativeClient& client, const std::string& path, 
   const Result<coordination::Listing> listing = changed.ok() ? client.Children(path) : changed;
   if (listing.status().code() == Code::kNotFound) return OkStatus();
   TUSK_TRY(listing.status());
-  for (const coordination::Listing::Child& child : listing->children) TUSK_TRY(SetAclBelow(client, path + "/" + child.name, acl));
+  for (const coordination::Listing::Child& child : listing->children)
+    TUSK_TRY(SetAclBelow(client, path + "/" + child.name, acl_of));
   return OkStatus();
 }
 
@@ -71,9 +74,12 @@ Status ChangeCatalogLogin(coordination::NativeClient::Options options, const std
     options.auth = std::move(logins);
     TUSK_ASSIGN(const auto client, coordination::NativeClient::Connect(options));
     const Result<coordination::Znode> id = client->Get(hbase_znode + "/hbaseid");
-    if (id.ok() && id->data.ends_with(kHbaseClusterId))
-      TUSK_TRY(SetAclBelow(*client, hbase_znode, after.empty() ? "" : coordination::ReadableAclOfSession()));
-    return SetAclBelow(*client, kCatalogPath, after.empty() ? "" : coordination::AclOfSession());
+    const std::string closed = after.empty() ? "" : coordination::AclOfSession();
+    const std::string readable = after.empty() ? "" : coordination::ReadableAclOfSession();
+    // Only the servers may list the tables.
+    const auto of_hbase = [&](const std::string& path) { return path == hbase_znode + "/table" ? closed : readable; };
+    if (id.ok() && id->data.ends_with(kHbaseClusterId)) TUSK_TRY(SetAclBelow(*client, hbase_znode, of_hbase));
+    return SetAclBelow(*client, kCatalogPath, [&](const std::string&) { return closed; });
   };
   TUSK_TRY(set_acl({before, after}));
   // The first pass has admitted both.
