@@ -33,17 +33,24 @@ class FilterList : public Filter {
 
 class AndFilter final : public FilterList {
  public:
-  using FilterList::FilterList;
+  AndFilter(Filters filters, bool takes_later_hints) : FilterList(std::move(filters)), takes_later_hints_(takes_later_hints) {}
 
   bool RejectsKey(std::string_view key) override { return CountRejections(key) > 0; }
   Verdict Judge(const Cell& cell) override {
     Verdict merged{true};
-    for (auto filter = filters_.begin(); filter != filters_.end() && merged.includes; ++filter) {
+    auto filter = filters_.begin();
+    for (; filter != filters_.end() && merged.includes; ++filter) {
       if ((*filter)->IsDone()) return {false, Skip::kFamily};
       const Verdict verdict = (*filter)->Judge(cell);
       merged = {verdict.includes, std::max(merged.skip, verdict.skip), verdict.qualifier};
       // The filters before this one would miss the cells of a shortcut.
       if (filter <= first_that_remembers_) merged.shortcut = verdict.shortcut;
+    }
+    for (; takes_later_hints_ && filter != filters_.end(); ++filter) {
+      const Verdict hint = (*filter)->GivesHints() ? (*filter)->Judge(cell) : Verdict();
+      if (hint.skip != Skip::kToQualifier) continue;
+      if (merged.skip != Skip::kToQualifier || merged.qualifier < hint.qualifier) merged.qualifier = hint.qualifier;
+      merged.skip = Skip::kToQualifier;
     }
     return merged;
   }
@@ -59,6 +66,7 @@ class AndFilter final : public FilterList {
   }
 
  private:
+  const bool takes_later_hints_;
   const Filters::const_iterator first_that_remembers_ = std::ranges::find_if(filters_, &Filter::RemembersCells);
 };
 
@@ -159,7 +167,9 @@ class WhileFilter final : public WatchingFilter {
 
 }  // namespace
 
-std::unique_ptr<Filter> AllOf(Filters filters) { return std::make_unique<AndFilter>(std::move(filters)); }
+std::unique_ptr<Filter> AllOf(Filters filters, bool takes_later_hints) {
+  return std::make_unique<AndFilter>(std::move(filters), takes_later_hints);
+}
 std::unique_ptr<Filter> AnyOf(Filters filters) { return std::make_unique<OrFilter>(std::move(filters)); }
 std::unique_ptr<Filter> SkipRowUnless(std::unique_ptr<Filter> filter) { return std::make_unique<SkipFilter>(std::move(filter)); }
 std::unique_ptr<Filter> ScanWhile(std::unique_ptr<Filter> filter) { return std::make_unique<WhileFilter>(std::move(filter)); }

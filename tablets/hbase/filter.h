@@ -50,6 +50,8 @@ class Filter {
   virtual bool NeedsWholeRow() const { return false; }
   // Whether a cell that it has judged can change a later result.
   virtual bool RemembersCells() const { return false; }
+  // Whether it judges only by the qualifier, and can skip to one. HBase calls that a HintingFilter.
+  virtual bool GivesHints() const { return false; }
   // Whether a row can be begun again before its last two steps.
   virtual bool CanRepeatRow() const { return true; }
 
@@ -60,7 +62,9 @@ class Filter {
 using Filters = std::vector<std::unique_ptr<Filter>>;
 
 // The operators AND, OR, SKIP and WHILE.
-std::unique_ptr<Filter> AllOf(Filters filters);
+// With `takes_later_hints`, as in HBase 2.6 but not 2.4, a cell that one member rejects is still shown to those after it that give
+// hints. That changes which cells an earlier member counts.
+std::unique_ptr<Filter> AllOf(Filters filters, bool takes_later_hints = false);
 std::unique_ptr<Filter> AnyOf(Filters filters);
 std::unique_ptr<Filter> SkipRowUnless(std::unique_ptr<Filter> filter);
 std::unique_ptr<Filter> ScanWhile(std::unique_ptr<Filter> filter);

@@ -40,7 +40,7 @@ void Matcher::BeginRow(std::string_view row) {
   is_key_rejected_ = filter_->IsDone() || filter_->RejectsKey(row);
 }
 
-Result<CellStep> Matcher::Count(std::string_view row, const Cell& cell, const CellStep& step) {
+Result<CellStep> Matcher::Count(std::string_view row, const Cell& cell, const CellStep& filter_step) {
   if (cell.family != family_) {
     family_ = cell.family;
     cells_of_family_ = 0;
@@ -53,6 +53,8 @@ Result<CellStep> Matcher::Count(std::string_view row, const Cell& cell, const Ce
   if (++versions_ > selection_.versions) return CellStep{Skip::kColumn};
   const int64_t place = cells_of_family_++ - selection_.family_offset;
   if (place >= selection_.family_limit) return CellStep{Skip::kFamily};
+  // The filter must not count a further cell of the family.
+  const CellStep step = place + 1 == selection_.family_limit ? CellStep{Skip::kFamily} : filter_step;
   if (place < 0 || is_key_rejected_) return step;
   if (filter_ == nullptr) return Send(row, cell, step);
   Cell transformed = cell;

@@ -35,8 +35,8 @@ class Matcher final : public CellVisitor {
   // Returns the step past a cell that the selection excludes.
   std::optional<CellStep> Exclude(const Cell& cell) const;
   void BeginRow(std::string_view row);
-  // Takes a cell that the filter has included, and the filter's step.
-  Result<CellStep> Count(std::string_view row, const Cell& cell, const CellStep& step);
+  // Takes a cell that the filter has included.
+  Result<CellStep> Count(std::string_view row, const Cell& cell, const CellStep& filter_step);
   Result<CellStep> Send(std::string_view row, const Cell& cell, const CellStep& step);
   Status SendWholeRow();
   Status CheckFilter() const { return filter_ != nullptr && filter_->failure != nullptr ? *filter_->failure : OkStatus(); }

@@ -200,6 +200,7 @@ struct ColumnPrefixFilter final : Filter {
     if (prefixes.empty() || (after != prefixes.begin() && cell.qualifier.starts_with(*std::prev(after)))) return {true};
     return after == prefixes.end() ? Verdict{false, Skip::kFamily} : Verdict{false, Skip::kToQualifier, *after};
   }
+  bool GivesHints() const override { return true; }
 
   // None begins with another.
   std::set<std::string, std::less<>> prefixes;
@@ -213,6 +214,7 @@ struct ColumnRangeFilter final : Filter {
     if (!first.empty() && !has_first && cell.qualifier == first) return {false, Skip::kColumn};
     return IncludeOr(last.empty() || cell.qualifier < last || (has_last && cell.qualifier == last), Skip::kFamily);
   }
+  bool GivesHints() const override { return true; }
 
   const std::string first;
   const bool has_first;

@@ -175,7 +175,7 @@ class FilterDecoder {
     for (const pb::Pair& part : list.filters()) {
       TUSK_ASSIGN(parts.emplace_back(), Make(part, depth + 1, is_required && needs_all));
     }
-    return needs_all ? AllOf(std::move(parts)) : AnyOf(std::move(parts));
+    return needs_all ? AllOf(std::move(parts), /*takes_later_hints=*/true) : AnyOf(std::move(parts));
   }
 
   Made OfRanges(std::string_view bytes, bool is_required) {

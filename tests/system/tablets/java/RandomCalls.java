@@ -62,10 +62,11 @@ public final class RandomCalls {
   }
 
   private static Filter filter() {
-    return switch (random.nextInt(21)) {
+    return switch (random.nextInt(22)) {
       // HBase 2.6.4 reads beyond a key that is shorter than the prefix.
       case 0 -> new PrefixFilter(Arrays.copyOf(row(), 1));
       case 1, 2, 3 -> columnFilter(0);
+      case 16 -> new FilterList(new ColumnPaginationFilter(2, random.nextInt(3)), columnFilter(2), columnFilter(2));
       case 15 -> new FilterList(columnFilter(0), oneIn(2) ? new ColumnPaginationFilter(2, random.nextInt(2)) : new ColumnPaginationFilter(2, qualifier()));
       case 4 -> new ColumnPaginationFilter(random.nextInt(4), random.nextInt(4));
       case 5 -> new ColumnPaginationFilter(random.nextInt(4), qualifier());
@@ -114,6 +115,7 @@ public final class RandomCalls {
     if (oneIn(5)) get.setTimeRange(Math.max(0, earlier() - 50), now - random.nextInt(50));
     if (oneIn(10)) get.setColumnFamilyTimeRange(family(), 0, earlier());
     if (oneIn(3)) return get.setFilter(filter());
+    if (oneIn(10)) return get.setFilter(new ColumnPaginationFilter(4, random.nextInt(2))).setMaxResultsPerColumnFamily(1 + random.nextInt(3));
     return oneIn(6) ? get.setRowOffsetPerColumnFamily(random.nextInt(3)).setMaxResultsPerColumnFamily(1 + random.nextInt(3)) : get;
   }
 

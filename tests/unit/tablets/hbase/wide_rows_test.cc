@@ -257,6 +257,28 @@ TEST_F(WideRows, EveryWayToSelectColumnsSeeks) {
   }
 }
 
+// The expected cells are those of HBase 2.6.4.
+TEST(HbaseMatcher, PaginationCountsTheCellsThatHbaseShowsIt) {
+  const auto match = [](std::unique_ptr<Filter> filter, int64_t family_limit) {
+    RowView row{"r", {}};
+    for (const char* family : {"f", "g"}) {
+      for (const char* qualifier : {"a", "b", "c", "d", "e", "f", "g", "h"}) row.cells.push_back({family, qualifier, 0, ""});
+    }
+    Selection selection;
+    selection.family_limit = family_limit;
+    Matcher matcher(selection, std::move(filter));
+    CellText found;
+    matcher.SendTo(&found);
+    EXPECT_TRUE(VisitRow(row, matcher).ok());
+    return found.text;
+  };
+  EXPECT_EQ(match(FilterOf("ColumnPaginationFilter(4, 0)"), 2), "r/f:a@0= r/f:b@0= r/g:a@0= r/g:b@0= ");
+  Filters members;
+  members.push_back(FilterOf("ColumnPaginationFilter(2, 3)"));
+  members.push_back(FilterOf("ColumnRangeFilter('e', true, 'h', true)"));
+  EXPECT_EQ(match(AllOf(std::move(members), /*takes_later_hints=*/true), INT32_MAX), "r/f:g@0= r/f:h@0= ");
+}
+
 TEST_F(WideRows, AListOfColumnsOfAnyLengthIsAllThatIsRead) {
   PutColumns("hub", 20'000, "v");
   Selection selection;
