@@ -93,7 +93,7 @@ class ExternalFileReader final : public FileReader {
     ++engines_->reads;
     const Result<End> end = Give(rows, take);
     has_ended_ = end.ok() && *end == End::kEnded;
-    if (!end.ok() || has_ended_) Close();
+    if (!end.ok() || *end != End::kMore) Close();
     return end.ok() ? end : FileErrorForStream(end.status());
   }
   std::string position() const override {
@@ -120,9 +120,12 @@ class ExternalFileReader final : public FileReader {
     if (range.end == 0) return End::kUnfinished;
     file_ = found->second;
     if (has_ended_ && file_.size <= length_) return End::kEnded;
-    if (has_ended_ && row_ > 0) TUSK_TRY(CheckLastRowWasWhole());
-    if (std::exchange(has_ended_, false) || length_ == 0) length_ = file_.size;
-    file_.size = length_;
+    // The listing may be half a second old.
+    TUSK_ASSIGN(const dfs::FileStatus now, engines_->files->Stat(path()));
+    if (now.under_construction) return End::kLater;
+    if (row_ > 0 && length_ > 0 && now.length > length_) TUSK_TRY(CheckLastRowWasWhole());
+    has_ended_ = false;
+    length_ = file_.size = now.length;
     // With an end, the scan refuses another file that has taken this path.
     engine::SetRange({.inode = range.inode, .end = file_.size}, &file_);
     return End::kMore;
@@ -133,14 +136,21 @@ class ExternalFileReader final : public FileReader {
     std::byte last{};
     TUSK_TRY(in->ReadAt(length_ - 1, std::span(&last, 1)));
     if (last == std::byte{'\n'}) return OkStatus();
-    return Corruption(path() + " has grown after its last row was delivered without a line end; let its writer end each append " +
+    return Corruption(path() +
+                      " has grown after it was read with a last row that had no line end; let its writer end each append " +
                       "with a row, or write the file under a name that begins with _ and then rename it");
   }
 
   Result<End> Give(uint64_t rows, const TableFollower::Take& take) {
-    if (rows_ == nullptr) TUSK_TRY(Open());
+    bool has_just_opened = rows_ == nullptr;
+    if (has_just_opened) TUSK_TRY(Open());
     for (; rows > 0; --rows, ++row_) {
       TUSK_ASSIGN(const bool has_row, rows_->Next());
+      // A scan reads the file as it is when the scan opens it, and that must be what the position says.
+      if (std::exchange(has_just_opened, false)) {
+        TUSK_ASSIGN(const dfs::FileStatus now, engines_->files->Stat(path()));
+        if (now.under_construction || now.length != length_) return End::kLater;
+      }
       if (!has_row) return End::kEnded;
       size_t column = 0;
       const row_internal::Taken taken = take(rows_->Row(), &column);

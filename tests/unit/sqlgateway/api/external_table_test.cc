@@ -112,7 +112,6 @@ TEST_F(ExternalTables, GiveAStreamAppendedRowsUnlessTheLastOneWasCut) {
   // This read stops before it finds that the last row has no line end.
   EXPECT_EQ(read(2), Code::kOk);
   append("7\n8,9\n");
-  EXPECT_EQ(read(9), Code::kOk);
   EXPECT_EQ(read(9), Code::kCorruption);
   EXPECT_EQ(read_, "1:2.0000:01 3:4.0000:01 5:6.0000:01 ");
 }
