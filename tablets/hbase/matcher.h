@@ -29,6 +29,7 @@ class Matcher final : public CellVisitor {
   const Selection& selection() const { return selection_; }
   const Filter* filter() const { return filter_.get(); }
   bool needs_whole_row() const { return needs_whole_row_; }
+  size_t held_bytes() const { return whole_row_.counted_bytes(); }
   bool IsDone() const { return filter_ != nullptr && filter_->IsDone(); }
 
  private:

@@ -76,6 +76,7 @@ Result<std::vector<wire::RowChange>> RowBatch::Finish() {
   for (Row& row : rows_) {
     const auto columns = columns_.find(row.key);
     wire::RowChange change;
+    change.set_is_from_hbase(true);
     change.set_row_key(std::string(row.key));
     for (bt::Mutation& mutation : row.mutations) {
       if (columns != columns_.end() && mutation.has_delete_from_family()) {

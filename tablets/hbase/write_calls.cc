@@ -76,7 +76,6 @@ Result<ThriftValue> CheckAndPut(Session& session, const ThriftValue& arguments) 
   TUSK_ASSIGN(std::vector<wire::RowChange> changes, batch.Finish());
   wire::RowChange& change = changes[0];
   change.set_is_conditional(true);
-  change.set_has_long_predicate(true);
   bt::RowFilter::Chain& predicate = *change.mutable_predicate()->mutable_chain();
   column.CopyTo(predicate.add_filters()->mutable_column_range_filter());
   predicate.add_filters()->set_cells_per_column_limit_filter(1);

@@ -73,7 +73,7 @@ Status CheckCell(const Cell& cell, const Table& table) {
 Status CheckRowChange(const wire::RowChange& change, const Table& table) {
   TUSK_TRY(CheckRowKey(change.row_key()));
   const int count = std::max({change.mutations_size(), change.false_mutations_size(), change.rules_size()});
-  if (count == 0 || count > kMaxMutations) {
+  if (count == 0 || (count > kMaxMutations && !change.is_from_hbase())) {
     return InvalidArgument("the change has " + std::to_string(count) + " mutations; give 1 to 100000");
   }
   for (const bt::Mutation& mutation : change.mutations()) TUSK_TRY(CheckMutation(mutation, table));
@@ -86,7 +86,7 @@ Status CheckRowChange(const wire::RowChange& change, const Table& table) {
 }
 
 Result<RowFilter> CompilePredicate(const wire::RowChange& change, const Table& table, uint64_t seed) {
-  return RowFilter::Compile(change.predicate(), table, seed, change.has_long_predicate() ? kMaxRequestBytes : kMaxFilterBytes);
+  return RowFilter::Compile(change.predicate(), table, seed, change.is_from_hbase() ? kMaxRequestBytes : kMaxFilterBytes);
 }
 
 int64_t TimestampOf(const bt::Mutation& mutation, const Table& table, int64_t now_us) {

@@ -12,7 +12,7 @@
 namespace tusk::tablets {
 namespace {
 
-constexpr size_t kPageBytes = 1 << 20, kMaxScannedBytes = 8 << 20;
+constexpr size_t kPageBytes = 1 << 20, kMaxScannedBytes = 8 << 20, kMaxScannedBytesOfRow = 2 << 20;
 
 // Applies a request's filter to each row or part of a row, and encodes what passes.
 class PageWriter final : public CellVisitor {
@@ -86,7 +86,7 @@ class PageReader {
 
   Status Resume(PausedRow paused) {
     page_.set_is_resumed(true);
-    RowReader reader(table_, paused.now_us, plan_);
+    RowReader reader(table_, paused.now_us, plan_, max_bytes_);
     const CellStep step = StepOf(request_.paused());
     TUSK_ASSIGN(const auto pause, reader.Resume(paused.cursor->cells(), *options_.visitor, std::move(paused.position), step));
     return pause ? Pause(*pause, {std::move(paused.cursor), reader.position(), paused.now_us}) : EndRow(reader);
@@ -138,7 +138,8 @@ class PageReader {
   const int64_t now_us_;
   const PageOptions options_;
   wire::RowPage& page_;
-  RowReader rows_{table_, now_us_, plan_};
+  const uint64_t max_bytes_ = options_.pauses_when_slow ? kMaxScannedBytesOfRow : UINT64_MAX;
+  RowReader rows_{table_, now_us_, plan_, max_bytes_};
 };
 
 }  // namespace

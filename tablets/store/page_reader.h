@@ -14,6 +14,8 @@ struct PageOptions {
   // It gets the cells in place of the page, and the request's filter only plans the read. It may pause if there are
   // `paused_rows`. If the paused row is gone, it gets nothing, and the page is not `is_resumed`.
   CellVisitor* visitor = nullptr;
+  // With it, the page also ends within a row of which much has been filtered out.
+  bool pauses_when_slow = false;
 };
 
 // Reads the first rows of the request. A page ends after about a megabyte, or when much has been filtered out.

@@ -42,16 +42,20 @@ Result<RowReader::Pause> RowReader::Resume(CheckedIterator& cells, CellVisitor& 
                                            const CellStep& step) {
   at_ = std::move(position);
   deletions_before_row_ = SkippedDeletions();
-  const std::optional<CellKeyParts> cell = Split(cells);
-  if (!cell) return DamagedKey(View(cells.key()));
-  TakeStep(cells, *cell, step);
+  if (std::exchange(at_.is_at_shown_cell, false)) {
+    const std::optional<CellKeyParts> cell = Split(cells);
+    if (!cell) return DamagedKey(View(cells.key()));
+    TakeStep(cells, *cell, step);
+  }
   return ReadRest(cells, visitor);
 }
 
 Result<RowReader::Pause> RowReader::ReadRest(CheckedIterator& cells, CellVisitor& visitor) {
   auto span = plan_.columns.begin();
+  const uint64_t bytes_before = bytes_scanned_;
   while (cells.Valid() && cells.key().starts_with(at_.row_prefix)) {
     TUSK_TRY(CacheOnly::Check(bytes_scanned_));
+    if (bytes_scanned_ - bytes_before >= max_bytes_) return Pause(CellStep());
     const std::optional<CellKeyParts> parts = Split(cells);
     if (!parts) return DamagedKey(View(cells.key()));
     const CellKeyParts& cell = *parts;
@@ -73,6 +77,7 @@ Result<RowReader::Pause> RowReader::ReadRest(CheckedIterator& cells, CellVisitor
       if (!step.ok()) return step.status();
       ++at_.shown_versions;
       ++at_.shown_cells;
+      at_.is_at_shown_cell = step->pauses;
       if (step->pauses) return Pause(*step);
       TakeStep(cells, cell, *step);
     }

@@ -21,14 +21,18 @@ struct RowPosition {
   std::string key, row_prefix, column_prefix;
   // The column's versions that have been passed, those of them that were shown, and the row's cells that were shown.
   uint64_t passed_versions = 0, shown_versions = 0, shown_cells = 0;
+  // After a pause: whether the iterator still stands at the cell that was shown last.
+  bool is_at_shown_cell = false;
 };
 
 class RowReader {
  public:
-  // The visitor's step if it has paused. The iterator then stands at the cell that it has seen last, and else after the row.
+  // The visitor's step if the read has paused. Otherwise the iterator stands after the row.
   using Pause = std::optional<CellStep>;
 
-  RowReader(const Table& table, int64_t now_us, const ReadPlan& plan) : table_(table), now_us_(now_us), plan_(plan) {}
+  // It pauses by itself once it has scanned `max_bytes` of one row.
+  RowReader(const Table& table, int64_t now_us, const ReadPlan& plan, uint64_t max_bytes = UINT64_MAX)
+      : table_(table), now_us_(now_us), plan_(plan), max_bytes_(max_bytes) {}
 
   // Reads the row at which the iterator stands. The caller ends the row.
   Result<Pause> Read(CheckedIterator& cells, CellVisitor& visitor);
@@ -51,6 +55,7 @@ class RowReader {
   const Table& table_;
   const int64_t now_us_;
   const ReadPlan& plan_;
+  const uint64_t max_bytes_;
   RowPosition at_;
   // That of the cell which was split last, or null if it has been dropped.
   const Family* family_ = nullptr;

@@ -41,9 +41,12 @@ Status Tablet::Execute(const Table& table, const wire::TabletRequest& request, w
 
 Status Tablet::Read(const Table& table, const wire::ReadRequest& request, wire::RowPage* page, CellVisitor* visitor) {
   if (request.ranges().empty()) return OkStatus();
-  const Status read = ReadPage(store_->database(), table, request, clock_.WallMillis() * 1000, page, {&paused_rows_, visitor});
+  const Status read = ReadPage(store_->database(), table, request, clock_.WallMillis() * 1000, page,
+                               {&paused_rows_, visitor, visitor != nullptr && request.part_cells() > 0});
   // This comes second: rows that are still served here cannot have been changed elsewhere during the read.
   TUSK_TRY(CheckServed({request.ranges(0).start(), request.ranges().rbegin()->end()}));
+  // RocksDB names a file only by its own number.
+  if (read.code() == Code::kCorruption) return read.WithContext("cannot read tablet " + id_ + " of table " + table.name());
   TUSK_TRY(read);
   CountRequest(request.ranges(0).start());
   rows_read_ += static_cast<uint64_t>(std::max<int64_t>(page->row_count(), 1));

@@ -33,6 +33,7 @@ class Tablet {
   // Reads, changes, drops or measures rows.
   Status Execute(const Table& table, const wire::TabletRequest& request, wire::TabletReply* reply, const RowTest& test = nullptr);
   // The visitor, if there is one, gets the cells in place of the page (page_reader.h). They count only if the read succeeds.
+  // With a visitor, any `part_cells` lets a slow read pause within a row.
   Status Read(const Table& table, const wire::ReadRequest& request, wire::RowPage* page, CellVisitor* visitor = nullptr);
   void DropExpiredPausedRows() { paused_rows_.DropExpired(); }
   // Adds rows of a bulk load, all or none, and returns when they are durable. `source` gives the table as it is at that moment.

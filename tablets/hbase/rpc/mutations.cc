@@ -106,6 +106,7 @@ Status AddMutation(const Table& table, const pb::Mutation& mutation, std::span<c
   if (type > MutationType::kDelete) return NotSupported("a mutation of this type");
   TUSK_TRY(CheckAttributes(mutation.attributes()));
   const std::string_view row = mutation.has_row() || cells.empty() ? mutation.row() : cells[0].row;
+  change->set_is_from_hbase(true);
   if (change->row_key().empty()) change->set_row_key(std::string(row));
   if (row != change->row_key() || std::ranges::any_of(cells, [row](const KeyValue& cell) { return cell.row != row; }))
     return NotSupported("an atomic change of several rows");
@@ -162,7 +163,6 @@ Result<RowTest> AddCondition(const std::shared_ptr<const Table>& table, const pb
   }
   TUSK_TRY(Query::Of(*table, get));
   change->set_is_conditional(true);
-  change->set_has_long_predicate(true);
   if (!condition.has_filter())
     ColumnName{condition.family(), condition.qualifier()}.CopyTo(change->mutable_predicate()->mutable_column_range_filter());
   return RowTest([table, get, &condition](const RowSource& read) -> Result<bool> {

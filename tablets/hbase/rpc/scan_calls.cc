@@ -151,6 +151,7 @@ class ScanStep {
     wire::ReadRequest& read = *local.request.mutable_read();
     scanner_.rows.Ask(region.tablet->range, &read);
     scanner_.query.Ask(&read);
+    if (request_.handles_heartbeats()) read.set_part_cells(UINT64_MAX);
     local.visitor = &matcher_;
     // A filter can go back only to the start of its scan.
     if (!scanner_.rows.paused && (matcher_.filter() == nullptr || !scanner_.has_read)) {
@@ -219,7 +220,7 @@ Task<Status> ServeScan(Services* services, RpcCall* call) {
     TUSK_CO_TRY(co_await step.Run());
   }
   if (request.renew() || (response.more_results() && response.more_results_in_region() && !request.close_scanner())) {
-    const size_t bytes = scanner->request_bytes + scanner->row.unsent.size();
+    const size_t bytes = scanner->request_bytes + scanner->row.unsent.size() + scanner->query.matcher().held_bytes();
     services->scanners.Keep(
         {response.scanner_id(), call->caller.user, std::move(scanner), bytes, services->server.context().Now()});
   }

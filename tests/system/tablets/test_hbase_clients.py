@@ -129,8 +129,10 @@ class Names(unittest.TestCase):
             self.assertIn(name, [table["table"] for table in status_of(cluster, 1)["tables"]])
         self.assertIn("склад:größe_表 has no family", cluster.refused("tablets", "put", "склад:größe_表", "s", "x:q", "v"))
         self.assertRaisesRegex(IOError, "NamespaceNotFoundException", thrift.create_table, "none:t", {"f": {}})
-        for table, family in ("a€", "f"), ("t", ".f"), ("t", "f" * 128):
+        for table, family in ("a€", "f"), ("t", "a/b"), ("t", "f" * 128):
             self.assertRaisesRegex(IllegalArgument, "cannot be the name", thrift.create_table, table, {family: {}})
+        # HBase reserves these two, but the release 0.2.0 took them.
+        thrift.create_table("zookeeper", {".f": {}})
         for words in ("create", "größe", "f"), ("create", "t" * 51, "f"), ("create", "t", "a b"), ("alter", "plain", "c d"):
             self.assertIn("cannot be the name", cluster.refused("tablets", *words))
 

@@ -123,6 +123,10 @@ class Rows(Case):
         self.assertRegex(self.ask("row-in-parts t 30000"), r"^30000 \d{3} 0$")
         self.assertIn("256 MiB", self.ask("get-row t"))
 
+    def test_one_change_can_have_more_columns_than_bigtable_allows(self):
+        self.assertEqual([self.ask(command) for command in ("put-columns t 200000", "get-row t", "delete-columns t 199999", "get-row t")],
+                         ["done", "200000", "done", "1"])
+
     def test_a_batch_can_delete_the_newest_version_of_a_column_twice(self):
         self.assert_done(self.ask, "put-and-delete-twice t")
         self.assertEqual(self.ask("get-row t"), "0")

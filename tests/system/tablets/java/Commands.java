@@ -105,6 +105,15 @@ public final class Commands {
         }
       }
       case "fill-row" -> fillRow(table, number);
+      case "put-columns", "delete-columns" -> {
+        Put put = new Put(F);
+        Delete delete = new Delete(F);
+        for (int i = 0; i < number; ++i) {
+          put.addColumn(F, Bytes.toBytes(i), F);
+          delete.addColumns(F, Bytes.toBytes(i));
+        }
+        table.batch(List.of(words[0].startsWith("put") ? put : delete), new Object[1]);
+      }
       case "get-row" -> { return table.get(new Get(F)).size(); }
       case "row-in-batches" -> { return scanRow(table, new Scan().setBatch(1000), number); }
       case "row-in-parts" -> { return scanRow(table, new Scan().setAllowPartialResults(true).setReversed(true), number); }

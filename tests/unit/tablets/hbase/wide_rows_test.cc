@@ -335,6 +335,23 @@ TEST_F(WideRows, AVisitorIsNotShownARowAgainThatWasDropped) {
   EXPECT_EQ(found.text, "");
 }
 
+TEST_F(WideRows, ASlowReadPausesWithinARowForAHeartbeat) {
+  for (const int64_t time_ms : {1, 2}) PutColumns("hub", 250, std::string(10'000, 'v'), time_ms);
+  PutCell("hub", "g", "last", 1, "wanted");
+  for (const char* filter :
+       {"ValueFilter(=, 'binary:wanted')", "FamilyFilter(=, 'binary:g') OR ValueFilter(=, 'binary:') AND PageFilter(1)"}) {
+    BeginScan();
+    request_.set_part_cells(UINT64_MAX);
+    CellText found;
+    Matcher matcher({}, FilterOf(filter));
+    matcher.SendTo(&found);
+    int pauses = 0;
+    while (!has_ended_) pauses += NextPage(&matcher).value().has_paused() ? 1 : 0;
+    EXPECT_EQ(pauses, 2);
+    EXPECT_EQ(found.text, "hub/g:last@1=wanted ");
+  }
+}
+
 TEST_F(WideRows, RepliesHaveWholeBatchesAndOnlyTheLastOfARowIsNotPartial) {
   for (const size_t batch : {size_t{100}, size_t{130}, SIZE_MAX}) {
     PutColumns("hub", 1000, std::string(1000, 'v'));
