@@ -119,9 +119,10 @@ public final class RandomCalls {
     return oneIn(6) ? get.setRowOffsetPerColumnFamily(random.nextInt(3)).setMaxResultsPerColumnFamily(1 + random.nextInt(3)) : get;
   }
 
-  /** In a reversed scan, HBase 2.6.4 loses cells and rows if a member of an OR seeks. */
+  /** In a reversed scan, HBase 2.6.4 loses cells and rows if a member of an OR seeks, or one that follows a pagination. */
   private static Scan withoutLosses(Scan scan) {
-    return scan.isReversed() && String.valueOf(scan.getFilter()).matches("(?s).*FilterList OR.*Column(Prefix|Range)Filter.*") ? scan.setFilter(null) : scan;
+    boolean seeksInList = String.valueOf(scan.getFilter()).matches("(?s).*(FilterList OR|ColumnPaginationFilter).*Column(Prefix|Range)Filter.*");
+    return scan.isReversed() && seeksInList ? scan.setFilter(null) : scan;
   }
 
   private static Scan scan() throws IOException {
