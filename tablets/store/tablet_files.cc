@@ -2,9 +2,12 @@
 
 #include <rocksdb/env.h>
 
+#include <thread>
+
 #include "common/base/try.h"
 #include "tablets/store/cache_only.h"
 #include "tablets/store/checked_iterator.h"
+#include "tablets/store/compaction_pacer.h"
 #include "tablets/store/rocksdb_status.h"
 
 namespace tusk::tablets {
@@ -54,6 +57,7 @@ class TabletFiles::Writer final : public rocksdb::FSWritableFile {
   using FSWritableFile::Append;
   IOStatus Append(const rocksdb::Slice& data, const IOOptions&, IODebugContext*) override {
     const Status written = out_->Write(View(data));
+    Pace();
     return written.ok() ? IOStatus::OK() : files_.NoteWrite(written);
   }
   IOStatus Close(const IOOptions&, IODebugContext*) override {
@@ -65,6 +69,16 @@ class TabletFiles::Writer final : public rocksdb::FSWritableFile {
   uint64_t GetFileSize(const IOOptions&, IODebugContext*) override { return out_->position(); }
 
  private:
+  // RocksDB gives a file another priority if it is that of a flush, or if writes wait for compactions.
+  void Pace() {
+    constexpr uint64_t kSliceBytes = 128 << 10;
+    if (GetIOPriority() != rocksdb::Env::IO_LOW || out_->position() < paced_bytes_ + kSliceBytes) return;
+    paced_bytes_ = out_->position();
+    std::this_thread::sleep_for(pacer_.PauseAfter(ThreadUsage::OfThisThread()));
+  }
+
+  CompactionPacer pacer_;
+  uint64_t paced_bytes_ = 0;
   TabletFiles& files_;
   const std::string name_;
   const std::shared_ptr<const std::string> dfs_name_;
