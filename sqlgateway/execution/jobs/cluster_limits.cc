@@ -12,7 +12,9 @@ Result<BatchOptions> OptionsForCluster(const config::Config& config, mr::JobClie
   TUSK_ASSIGN(const auto trackers, client.Trackers());
   BatchOptions options;
   options.slots = 0;
-  for (const mr::TrackerStatus& tracker : trackers) options.slots += tracker.alive ? tracker.map_slots : 0;
+  for (const mr::TrackerStatus& tracker : trackers) {
+    if (tracker.alive && !tracker.set_aside) options.slots += tracker.map_slots;
+  }
   options.slots = std::max(options.slots, 1u);
   // The rest of a task's memory is for the shuffle, and for what the engine does not count.
   if (const uint64_t limit = config.Get(mr::kTaskMemory); limit > 0) options.memory_bytes = limit / 5 * 2;

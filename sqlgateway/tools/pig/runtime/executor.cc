@@ -12,6 +12,7 @@
 #include "common/base/random.h"
 #include "common/base/try.h"
 #include "sqlgateway/execution/jobs/batch.h"
+#include "sqlgateway/execution/jobs/cluster_limits.h"
 #include "sqlgateway/execution/jobs/plan_fragmenter.h"
 #include "sqlgateway/execution/jobs/table_split.h"
 #include "sqlgateway/tools/pig/runtime/engine_functions.h"
@@ -156,9 +157,9 @@ Result<std::optional<std::vector<std::string>>> Executor::RunAsJob(const std::st
   if (client_ == nullptr) {
     TUSK_ASSIGN(client_, mr::JobClient::Connect(*options_.cluster, files_));
   }
-  const auto trackers = client_->Trackers();
-  if (!trackers.ok())
-    return trackers.status().WithContext("cannot run the query as a job; SET tusk.mode 'interactive' runs it here");
+  Result<jobs::BatchOptions> for_cluster = jobs::OptionsForCluster(*options_.cluster, *client_);
+  if (!for_cluster.ok())
+    return for_cluster.status().WithContext("cannot run the query as a job; SET tusk.mode 'interactive' runs it here");
   TUSK_ASSIGN(const std::string job_directory, NewTemporaryDirectory());
 
   std::shared_ptr<jobs::Database> planner;
@@ -167,14 +168,14 @@ Result<std::optional<std::vector<std::string>>> Executor::RunAsJob(const std::st
     planner->Do(std::string("SET integer_division = true; SET disabled_optimizers = '") + jobs::kDisabledOptimizers + "'");
     return OkStatus();
   }));
-  jobs::BatchOptions batch{.slots = 0,
-                           .split_bytes = settings_.split_bytes,
-                           .folder = job_directory,
-                           .files = CopyTarget(spec, directory),
-                           .queue = settings_.queue,
-                           .planner = &planner};
-  for (const mr::TrackerStatus& tracker : *trackers) batch.slots += tracker.alive ? tracker.map_slots : 0;
-  batch.slots = std::max(batch.slots, 1u);
+  jobs::BatchOptions& batch = *for_cluster;
+  // Bags cannot spill, so a low limit must not take from them what the task may still use.
+  batch.memory_bytes = std::max(batch.memory_bytes, jobs::BatchOptions().memory_bytes);
+  batch.split_bytes = settings_.split_bytes;
+  batch.folder = job_directory;
+  batch.files = CopyTarget(spec, directory);
+  batch.queue = settings_.queue;
+  batch.planner = &planner;
   batch.small_bytes = std::min(batch.small_bytes, settings_.split_bytes);
 
   std::optional<ProgressClock::time_point> due;
@@ -194,6 +195,7 @@ Result<std::optional<std::vector<std::string>>> Executor::RunAsJob(const std::st
                                      has_run = true;
                                      TUSK_ASSIGN(warnings, NewTemporaryDirectory());
                                      job.arguments.emplace_back(kWarningsArgument, warnings);
+                                     jobs::LimitShuffleBuffers(*options_.cluster, job);
                                      return run(std::move(job), keep_running);
                                    });
   if (!has_run && rows.status().code() == Code::kUnimplemented) {

@@ -171,6 +171,15 @@ class Spilling(InDirectory):
         with (self.directory / "out/part-r-00000").open() as lines:
             self.assertTrue([int(line.split()[1]) for line in lines] == list(range(600000)))
 
+    def test_a_bag_cannot_spill_but_may_use_the_memory_of_a_task(self):
+        with LocalCluster("--set", "mapreduce.task_memory=8g", nodes=1) as cluster:
+            with (cluster.scratch / "in").open("w") as lines:
+                lines.writelines(f"{'x' * 1000}\t{i}\n" for i in range(150000))
+            cluster.tusk("dfs", "-put", "in", "/in")
+            script = """SET tusk.mode 'batch'; a = LOAD '/in' AS (name:chararray, n:int);
+                b = FOREACH (GROUP a BY n / 150000) GENERATE SIZE(BagToString(a.name, ',')); DUMP b;"""
+            self.assertEqual(cluster.expect("tusk_pig", "-e", script).stdout, f"({150000 * 1001 - 1})\n")
+
 
 class Cluster(unittest.TestCase):
     ROWS = tuple((f"k{i * i % 97}", i) for i in range(1, 20001))
