@@ -27,6 +27,7 @@ struct Session {
   Router& router;
   TableAdmin& tables;
   const IsCancelled is_cancelled;
+  const ReserveReply reserve_reply;
   OpenScanners scanners;
 
   Result<std::shared_ptr<const Table>> FindTable(const std::string& name);

@@ -59,8 +59,7 @@ Status ReadSelected(Session& session, const ThriftValue& arguments, const std::v
 Result<ThriftValue> GetCells(Session& session, const ThriftValue& arguments) {
   ThriftValue cells = ThriftValue::List(ThriftType::kStruct);
   TUSK_TRY(ReadSelected(session, arguments, {arguments["row"].bytes}, [&](const RowView& row) {
-    size_t bytes = 0;
-    Status fits = CountReplyBytes(row.key, row.cells, &bytes);
+    Status fits = ReplySize(session.reserve_reply).Add(row);
     if (!fits.ok()) return fits;
     for (const Cell& cell : row.cells) cells.parts.push_back(ToCellResult(cell.value, cell.timestamp));
     return OkStatus();
@@ -75,10 +74,10 @@ Result<ThriftValue> GetRows(Session& session, const ThriftValue& arguments) {
   for (size_t place = 0; place < keys.size(); ++place) places[keys[place]].push_back(place);
   ThriftValue rows = ThriftValue::List(ThriftType::kStruct);
   rows.parts.resize(keys.size());
-  size_t bytes = 0;
+  ReplySize size(session.reserve_reply);
   const auto add = [&](const RowView& row) {
     for (const size_t place : places.at(row.key)) {
-      TUSK_TRY(CountReplyBytes(row.key, row.cells, &bytes));
+      TUSK_TRY(size.Add(row));
       rows.parts[place] = ToRowResult(row.key, row.cells, false);
     }
     return OkStatus();
@@ -111,7 +110,8 @@ Result<ThriftValue> OpenScanner(Session& session, const ThriftValue& arguments) 
                                      .columns = selection.Columns()});
   const int64_t max_cells = scan["batchSize"].number;
   Scanner::Options options{std::move(selection), std::move(parsed.filter),
-                           max_cells > 0 ? static_cast<size_t>(max_cells) : SIZE_MAX, scan["sortColumns"].number != 0};
+                           max_cells > 0 ? static_cast<size_t>(max_cells) : SIZE_MAX, scan["sortColumns"].number != 0,
+                           session.reserve_reply};
   return ThriftValue::Number(ThriftType::kI32,
                              session.scanners.Add(std::make_unique<Scanner>(std::move(pages), std::move(options))));
 }

@@ -31,13 +31,13 @@ ThriftValue ToRowResult(std::string_view key, std::span<const Cell> cells, bool 
   return row;
 }
 
-Status CountReplyBytes(std::string_view key, std::span<const Cell> cells, size_t* bytes) {
+Status ReplySize::Add(const RowView& row) {
   constexpr size_t kMaxReplyBytes = 512 << 20;
-  *bytes += key.size() + 3 * sizeof(ThriftValue);
-  for (const Cell& cell : cells)
-    *bytes += cell.family.size() + cell.qualifier.size() + cell.value.size() + 5 * sizeof(ThriftValue);
-  if (*bytes <= kMaxReplyBytes) return OkStatus();
-  return FailedPrecondition("with row " + QuoteKey(key) +
+  bytes_ += row.key.size() + 3 * sizeof(ThriftValue);
+  for (const Cell& cell : row.cells)
+    bytes_ += cell.family.size() + cell.qualifier.size() + cell.value.size() + 5 * sizeof(ThriftValue);
+  if (bytes_ <= kMaxReplyBytes) return reserve_(bytes_);
+  return FailedPrecondition("with row " + QuoteKey(row.key) +
                             ", the reply takes more than 512 MiB; ask for fewer rows or columns, or " +
                             "scan with a batchSize (in happybase, lower batch_size or set scan_batching)");
 }

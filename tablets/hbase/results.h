@@ -1,8 +1,9 @@
 // Cells and rows as HBase's Thrift API returns them.
 //
-// Thread: pure functions.
+// Thread: one at a time for each ReplySize.
 #pragma once
 
+#include <functional>
 #include <span>
 #include <string_view>
 
@@ -17,7 +18,20 @@ ThriftValue ToCellResult(std::string_view value, int64_t timestamp_us);
 // Returns a TRowResult, with the cells in a map or in a sorted list.
 ThriftValue ToRowResult(std::string_view key, std::span<const Cell> cells, bool is_sorted);
 
-// Adds the memory that these cells take in a reply to `bytes`, and fails if a reply may not be that large.
-Status CountReplyBytes(std::string_view key, std::span<const Cell> cells, size_t* bytes);
+// Takes the size to which the reply under construction grows, and fails if the server has no room for it.
+using ReserveReply = std::function<Status(size_t)>;
+
+// The memory that the rows of one reply take.
+class ReplySize {
+ public:
+  explicit ReplySize(ReserveReply reserve) : reserve_(std::move(reserve)) {}
+
+  // Call it before the row is added. It fails if the reply may not be that large.
+  Status Add(const RowView& row);
+
+ private:
+  const ReserveReply reserve_;
+  size_t bytes_ = 0;
+};
 
 }  // namespace tusk::tablets::hbase

@@ -6,7 +6,6 @@
 #include <boost/container_hash/hash.hpp>
 
 #include "common/base/try.h"
-#include "tablets/hbase/results.h"
 
 namespace tusk::tablets::hbase {
 namespace {
@@ -28,7 +27,8 @@ Scanner::Scanner(NextPage next_page, Options options)
     : next_page_(std::move(next_page)),
       matcher_(std::move(options.selection), std::move(options.filter)),
       max_cells_(options.max_cells),
-      is_sorted_(options.is_sorted) {
+      is_sorted_(options.is_sorted),
+      reserve_reply_(std::move(options.reserve_reply)) {
   matcher_.SendTo(this);
 }
 
@@ -46,7 +46,8 @@ Result<ThriftValue> Scanner::Next(int64_t count) {
 
 Status Scanner::AddResults(size_t count, ThriftValue* results) {
   rows_read_ = 0;
-  for (size_t bytes = 0; results->parts.size() < count;) {
+  ReplySize size(reserve_reply_);
+  while (results->parts.size() < count) {
     if (results_.empty()) {
       if (has_ended_) break;
       // Pages grow while the rows that they bring are filtered out.
@@ -55,7 +56,7 @@ Status Scanner::AddResults(size_t count, ThriftValue* results) {
       continue;
     }
     const RowView& row = *results_.front().View();
-    TUSK_TRY(CountReplyBytes(row.key, row.cells, &bytes));
+    TUSK_TRY(size.Add(row));
     results->parts.push_back(ToRowResult(row.key, row.cells, is_sorted_));
     held_bytes_ -= results_.front().counted_bytes();
     results_.pop_front();

@@ -13,7 +13,7 @@
 #include <string>
 
 #include "tablets/hbase/matcher.h"
-#include "tablets/hbase/thrift_value.h"
+#include "tablets/hbase/results.h"
 
 namespace tusk::tablets::hbase {
 
@@ -35,6 +35,7 @@ class Scanner final : private CellVisitor {
     // A row with more cells is returned as several results.
     size_t max_cells = SIZE_MAX;
     bool is_sorted = false;
+    ReserveReply reserve_reply = [](size_t) { return OkStatus(); };
   };
 
   Scanner(NextPage next_page, Options options);
@@ -64,6 +65,7 @@ class Scanner final : private CellVisitor {
   Matcher matcher_;
   const size_t max_cells_;
   const bool is_sorted_;
+  const ReserveReply reserve_reply_;
   std::deque<RowBuffer> results_;
   size_t held_bytes_ = 0, rows_read_ = 0;
   uint64_t part_cells_ = 0;

@@ -73,7 +73,9 @@ Status ThriftServer::Serve(net::Socket& socket, bool has_room) {
   const std::string peer = socket.PeerName();
   const auto account = memory_.OpenAccount(peer.substr(0, peer.rfind(':')));
   serve::Reservation scanner_bytes(account, serve::Reservation::Use::kStaging);
+  serve::Reservation reply_bytes(account, serve::Reservation::Use::kReply);
   Session session{router_, tables_, [&] { return is_stopping_ || HasEvent(socket, POLLRDHUP, 0); },
+                  [&](size_t bytes) { return reply_bytes.TryResize(bytes) ? OkStatus() : serve::NoRoomForReply(); },
                   OpenScanners(SecureRandom64(), [&](size_t bytes) { return scanner_bytes.TryResize(bytes); })};
   serve::Reservation request_bytes(account, serve::Reservation::Use::kRequest);
   size_t received = 0;
@@ -98,13 +100,13 @@ Status ThriftServer::Serve(net::Socket& socket, bool has_room) {
     const std::string reply = AnswerCall(session, std::move(call));
     received = 0;
     request_bytes.Resize(0);
-    serve::Reservation reply_bytes(account, serve::Reservation::Use::kReply);
     if (!reply_bytes.TryResize(reply.size())) {
       // The connection ends, because a scanner that has moved past the rows must not be used again.
       TUSK_TRY(send(RefuseCall(header, serve::NoRoomForReply())));
       return ResourceExhausted(serve::NoRoomForReply().message());
     }
     TUSK_TRY(send(reply));
+    reply_bytes.Resize(0);
   }
 }
 

@@ -19,6 +19,7 @@ std::optional<wire::RowPage> ToPage(ByteWriter& rows) {
 // The rows are 0, 1, 2 and so on without end, each with its key as its value. A page has at most `page_rows`.
 struct EndlessRows {
   int64_t page_rows = INT64_MAX, next_row = 0, pages = 0, failing_page = -1;
+  size_t room_for_reply = SIZE_MAX;
 
   std::unique_ptr<Scanner> Open(std::string_view filter = "") {
     const auto next_page = [this](const PageWish& wish) -> Result<std::optional<wire::RowPage>> {
@@ -30,8 +31,9 @@ struct EndlessRows {
       }
       return ToPage(page);
     };
-    return std::make_unique<Scanner>(next_page,
-                                     Scanner::Options{{}, filter.empty() ? nullptr : ParseFilter(filter, false).value().filter});
+    Scanner::Options options{{}, filter.empty() ? nullptr : ParseFilter(filter, false).value().filter};
+    options.reserve_reply = [this](size_t bytes) { return bytes <= room_for_reply ? OkStatus() : Unavailable("no room"); };
+    return std::make_unique<Scanner>(next_page, std::move(options));
   }
 };
 
@@ -62,6 +64,16 @@ TEST(HbaseScanner, ReadsGrowingPagesWhileItsFilterRejectsRows) {
 TEST(HbaseScanner, ReturnsAllRowsThatAreAskedForWhateverThePages) {
   EndlessRows rows{.page_rows = 2};
   EXPECT_EQ(KeysOf(rows.Open()->Next(5)), "0 1 2 3 4 ");
+}
+
+TEST(HbaseScanner, StopsReadingWhenTheServerHasNoRoomForItsReply) {
+  EndlessRows rows{.page_rows = 10, .room_for_reply = 100'000};
+  const auto scanner = rows.Open();
+  // Each reply has the whole room.
+  for (int reply = 0; reply < 100; ++reply) ASSERT_TRUE(scanner->Next(10).ok());
+  EXPECT_EQ(scanner->Next(1'000'000).status().code(), Code::kUnavailable);
+  EXPECT_LT(rows.next_row, 2000);
+  EXPECT_EQ(KeysOf(scanner->Next(1)), "error");
 }
 
 TEST(HbaseScanner, TheLeastRecentlyUsedMakesRoom) {
