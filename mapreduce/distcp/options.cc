@@ -258,7 +258,8 @@ cli::CommandTree DescribeCommand() {
       .name = "tusk distcp",
       .about =
           "Copies trees within a cluster or between clusters, as a job.\n\n"
-          "A path is /PATH, hdfs://HOST:PORT/PATH of a Tusk cluster, or [s]webhdfs://HOST:PORT/PATH of an HDFS.",
+          "A path is /PATH, hdfs://HOST:PORT/PATH of a Tusk cluster, [s]webhdfs://HOST:PORT/PATH of an HDFS,\n"
+          "or s3://BUCKET/PATH.",
       .examples =
           "Examples:\n  tusk distcp /data /backup\n  tusk distcp -update -delete -p webhdfs://old:9870/data /data\n"
           "  tusk distcp --compare -p webhdfs://old:9870/data /data",
