@@ -232,6 +232,12 @@ void NameResolver::NoteShape(const catalog::Relation& relation, const tables::Sn
     bound->second.shape = GenerationOfTable(committed);
 }
 
+Status NameResolver::NoteMovedDefinition() {
+  moved_ = true;
+  mentions().Invalidate();
+  return Refuse(sqlstate::kSerialization, "a dependent object has changed while the statement began");
+}
+
 Result<tables::SnapshotPtr> NameResolver::Committed(const catalog::Relation& relation, Ingested ingested) {
   auto committed = transaction_.state().snapshot_ms != 0 ? AtTransactionSnapshot(relation.folder, ingested)
                    : ingested == Ingested::kAll          ? catalog_.CaughtUp(relation.folder)

@@ -101,6 +101,8 @@ class NameResolver {
   void KeepSnapshots() { keeps_ = true; }
   uint64_t statement_number() const { return statement_number_; }
   bool moved() const { return moved_; }
+  // Returns the error with which the statement begins again, because a definition that it has read is no longer stored.
+  Status NoteMovedDefinition();
   uint64_t bytes() const;  // of the tables that the engine has asked for in this statement
   // Returns the relations of all schemas that can be read or, with a prefix of catalog/user_objects.h, the files of such objects.
   std::vector<catalog::Relation> All(std::string_view prefix = {});

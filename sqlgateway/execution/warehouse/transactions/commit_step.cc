@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <iterator>
 #include <set>
-#include <tuple>
 #include <utility>
 
 #include "common/base/try.h"
@@ -78,10 +77,6 @@ Result<dfs::AtomicChange> CommitStep::Plan() {
   return step;
 }
 
-void CommitStep::Discard() {
-  // One that stays is in nobody's way.
-  for (const std::string& path : moves_.staged) std::ignore = context_.catalog.files().Delete(path, false, dfs::Trash::kSkip);
-  moves_.staged.clear();
-}
+void CommitStep::Discard() { DiscardStaged(context_.catalog.files(), &moves_); }
 
 }  // namespace tusk::sql::warehouse

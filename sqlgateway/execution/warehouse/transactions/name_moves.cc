@@ -2,6 +2,7 @@
 
 #include <map>
 #include <set>
+#include <tuple>
 
 #include "common/base/try.h"
 #include "dfs/protocol/path.h"
@@ -53,19 +54,9 @@ void AddSuccessions(Context& context, Moves* moves) {
   }
 }
 
-}  // namespace
-
-std::string Moves::PathBefore(std::string place) const {
-  for (size_t i = steps.size(); i-- > 0;) {
-    if (steps[i].to == place) place = steps[i].from;
-  }
-  return place;
-}
-
 // New tables come last: their names were free when the transaction had done all the rest.
-Result<Moves> PlanMoves(Context& context) {
+Status AddMoves(Context& context, Moves* moves) {
   using Kind = NameChange::Kind;
-  Moves moves;
   std::set<std::string> rebased;
   for (NameChange& change : std::vector(context.transaction.names())) {
     const std::string place = context.catalog.FolderOf(change.schema, change.name);
@@ -74,13 +65,13 @@ Result<Moves> PlanMoves(Context& context) {
         change.name.empty() ? NewHiddenPath(context.catalog.warehouse()) : context.names.PathForNew(change.schema);
     if (change.kind == Kind::kCreateSchema) {
       TUSK_TRY(context.catalog.files().Mkdirs(hidden, false));
-      moves.steps.push_back({hidden, place});
-      moves.staged.push_back(hidden);
+      moves->steps.push_back({hidden, place});
+      moves->staged.push_back(hidden);
       continue;
     }
-    const std::string predecessor = moves.PathBefore(place);
+    const std::string predecessor = moves->PathBefore(place);
     if (change.replaced_oid != 0 && predecessor == place) {
-      TUSK_ASSIGN(moves.conditions.emplace_back(), AsItIs(context.catalog.files(), place));
+      TUSK_ASSIGN(moves->conditions.emplace_back(), AsItIs(context.catalog.files(), place));
       TUSK_ASSIGN(const auto stored, context.catalog.Find(change.schema, change.name));
       if (stored ? stored->oid != change.replaced_oid : change.replace) {
         TUSK_ASSIGN(const std::optional<std::string> definition, RebaseDefinition(context, change, stored));
@@ -90,20 +81,49 @@ Result<Moves> PlanMoves(Context& context) {
       }
     }
     if (change.kind == Kind::kRename) {
-      moves.steps.push_back({place, context.catalog.FolderOf(change.new_schema, change.new_name)});
+      moves->steps.push_back({place, context.catalog.FolderOf(change.new_schema, change.new_name)});
       continue;
     }
     if (change.kind == Kind::kDrop || change.kind == Kind::kDropSchema || change.replace) {
-      moves.steps.push_back({place, PathOfDropped(hidden, change.name.empty() ? change.schema : change.name)});
-      (change.replace ? moves.replaced : moves.dropped).push_back(moves.steps.back().to);
+      moves->steps.push_back({place, PathOfDropped(hidden, change.name.empty() ? change.schema : change.name)});
+      (change.replace ? moves->replaced : moves->dropped).push_back(moves->steps.back().to);
     }
-    if (change.kind == Kind::kDefine) TUSK_TRY(StageDefinition(context, change, place, predecessor, &moves));
+    if (change.kind == Kind::kDefine) TUSK_TRY(StageDefinition(context, change, place, predecessor, moves));
   }
   for (const TableChange& table : context.transaction.tables()) {
-    if (IsHiddenPath(table.folder)) moves.steps.push_back({table.folder, context.catalog.FolderOf(table.schema, table.name)});
+    if (IsHiddenPath(table.folder)) moves->steps.push_back({table.folder, context.catalog.FolderOf(table.schema, table.name)});
   }
-  AddSuccessions(context, &moves);
-  return moves;
+  AddSuccessions(context, moves);
+  return OkStatus();
+}
+
+}  // namespace
+
+std::string Moves::PathBefore(std::string place) const {
+  for (size_t i = steps.size(); i-- > 0;) {
+    if (steps[i].to == place) place = steps[i].from;
+  }
+  return place;
+}
+
+Result<Moves> PlanMoves(Context& context) {
+  constexpr int kMaxPlans = 20;
+  dfs::FileSystem& files = context.catalog.files();
+  for (int plan = 1;; ++plan) {
+    Moves moves;
+    const Status planned = AddMoves(context, &moves);
+    if (planned.ok()) return moves;
+    DiscardStaged(files, &moves);
+    // A definition is read in several steps, between which another transaction may replace or drop it.
+    TUSK_ASSIGN(const bool are_current, AreCurrent(files, moves));
+    if (are_current || plan == kMaxPlans) return planned;
+  }
+}
+
+void DiscardStaged(dfs::FileSystem& files, Moves* moves) {
+  // One that stays is in nobody's way.
+  for (const std::string& path : moves->staged) std::ignore = files.Delete(path, false, dfs::Trash::kSkip);
+  moves->staged.clear();
 }
 
 Result<bool> AreCurrent(dfs::FileSystem& files, const Moves& moves) {

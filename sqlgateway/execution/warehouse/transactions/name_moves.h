@@ -27,6 +27,7 @@ struct Moves {
 };
 
 Result<Moves> PlanMoves(Context& context);
+void DiscardStaged(dfs::FileSystem& files, Moves* moves);
 // Whether the conditions hold at the moment.
 Result<bool> AreCurrent(dfs::FileSystem& files, const Moves& moves);
 

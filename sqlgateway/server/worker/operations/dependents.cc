@@ -24,6 +24,14 @@ using dialect::Identifier;
 using dialect::Reference;
 using DependentRole = warehouse::StoredText::Role;
 
+// Another transaction may have replaced, renamed or dropped a definition since the search found it.
+Result<catalog::Relation> CurrentDefinition(Work& work, const dialect::Name& name, const catalog::Relation& found) {
+  if (work.names.IsChangedHere(name)) return work.names.Get(name);
+  TUSK_ASSIGN(std::optional<catalog::Relation> stored, work.names.Find(name));
+  if (!stored || stored->oid != found.oid) return work.names.NoteMovedDefinition();
+  return std::move(*stored);
+}
+
 // `followed` is the new name of a relation, if that is the only reason for the change.
 Status ReplaceText(Work& work, const dialect::Name& holder, const warehouse::Dependent& dependent, const std::string& text,
                    const dialect::Name& followed = {}) {
@@ -37,7 +45,7 @@ Status ReplaceText(Work& work, const dialect::Name& holder, const warehouse::Dep
       return OkStatus();
     });
   }
-  TUSK_ASSIGN(const catalog::Relation file, work.names.Get(holder));
+  TUSK_ASSIGN(const catalog::Relation file, CurrentDefinition(work, holder, dependent.holder));
   catalog::Definition definition = *file.definition;
   warehouse::EditTexts(&definition, replace);
   work.transaction.Add(warehouse::Redefinition(file, definition, followed));
@@ -159,6 +167,7 @@ Status RequireMayRewrite(Work& work, const Dependents& dependents, const std::st
     const bool is_foreign_text = holder.Is(catalog::Definition::Kind::kView) &&
                                  !work.names.IsChangedHere({holder.schema, holder.name}) && !work.catalog.IsSigned(holder);
     if (as_owner.ok() && !is_foreign_text) continue;
+    if (as_owner.ok()) TUSK_TRY(CurrentDefinition(work, {holder.schema, holder.name}, holder));
     return ToStatus({std::string(sqlstate::kNoPermission),
                      "cannot " + change + ", because " + DescribeDependent(work, dependent) + " would have to change, too",
                      as_owner.ok() ? "Its file was not written by CREATE VIEW." : "It belongs to " + holder.owner + ".",

@@ -308,3 +308,23 @@ def test_every_kind_of_dependent_prevents_a_drop() -> None:
             expect(change, sqlstate(connection, "DROP TABLE t"), "2BP01")
             connection.execute(undo)
         connection.execute("DROP TABLE t")
+
+
+def test_two_tables_below_one_view_are_rebuilt_at_once_as_dbt_does() -> None:
+    def rebuild(name: str) -> None:
+        with connect() as session:
+            start.wait()
+            with session.transaction():
+                session.execute(f"CREATE TABLE {name}_new AS TABLE seed")
+                session.execute(f"ALTER TABLE {name} RENAME TO {name}_old")
+                session.execute(f"ALTER TABLE {name}_new RENAME TO {name}")
+            session.execute(f"DROP TABLE IF EXISTS {name}_old CASCADE")
+
+    start = threading.Barrier(2, timeout=60)
+    with connect() as session, ThreadPoolExecutor() as pool:
+        session.execute("CREATE TABLE seed AS SELECT 1 AS k; CREATE TABLE a AS TABLE seed; CREATE TABLE b AS TABLE seed")
+        for _ in range(5 * ROUNDS):
+            session.execute(f"CREATE OR REPLACE VIEW both_tables AS TABLE {SCHEMA}.a UNION ALL TABLE {SCHEMA}.b")
+            list(pool.map(rebuild, "ab"))
+            # The view has followed both tables to their old names, and was dropped with one of them.
+            expect("no view", one(session, "SELECT to_regclass('both_tables')"), None)
