@@ -20,7 +20,7 @@ PLANTS = (
     Plant("jobs/word-count", r"jobtracker publish", "a failure to publish the output is ignored"),
     Plant("streams/bounded", r" list .*/in/sub", "an input directory that cannot be listed is empty"),
     Plant("sql-reads/table", r" list .*_delta_log", "a table's log ends at a page that cannot be listed"),
-    Plant("sql-writes/merge", r" rename", "a failed commit is ignored"),
+    Plant("sql-writes/merge", r" atomic_change", "a failed commit is ignored"),
     Plant("vacuum/table", r" delete .*parquet", "a failed deletion is ignored"),
     Plant("views/files", r" list .*/in$", "an input directory that cannot be listed is empty"),
     Plant("ingest/load", r"disk_read .*jsonl", "a failed read of the input is its end"),
