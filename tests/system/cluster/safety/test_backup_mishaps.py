@@ -2,6 +2,7 @@
 
 Each restored file is exact or is named as lost, and the last intact backup is never deleted. A model knows the files of each backup.
 """
+import contextlib
 import json
 import re
 import time
@@ -82,9 +83,12 @@ class History:
             return
         path = self.random.choice(fresh)
         for replica in Path(self.cluster.directory).glob("data/node*/**/finalized/*/*/blk_*"):
-            if replica.suffix != ".meta" and (stored := replica.read_bytes()).startswith(self.files[path][:1000].encode()):
-                replica.write_bytes(b"#" + stored[1:])
-                self.rotten.add(path)
+            # The DataNode may just be deleting the blocks of a replaced file or a restored copy.
+            with contextlib.suppress(FileNotFoundError), replica.open("r+b") as stored:
+                if replica.suffix != ".meta" and stored.read(1000) == self.files[path][:1000].encode():
+                    stored.seek(0)
+                    stored.write(b"#")
+                    self.rotten.add(path)
 
     def damage_the_repository(self):
         """Of the two copies of other objects, one stays."""

@@ -23,6 +23,8 @@ public class S3RoundTrip {
         inParts.copyObject(copy -> copy.sourceBucket(bucket).sourceKey("parts").destinationBucket(bucket).destinationKey("java/" + file.getFileName())).join();
         for (String key : new String[] {"whole", "parts"}) {
           expectSame(s3.getObjectAsBytes(get -> get.bucket(bucket).key(key)).asByteArray(), file);
+          // This client's download of an empty object sometimes never ends, whichever server answers it.
+          if (Files.size(file) == 0) continue;
           expectSame(inParts.getObject(get -> get.bucket(bucket).key(key), AsyncResponseTransformer.toBytes()).join().asByteArray(), file);
         }
       }
