@@ -331,8 +331,8 @@ Status RemoteFileSystem::Send(const AtomicChange& change) {
     FillRenameSteps(change.renames, context_->options().umask, request);
     request.setTouchedSteps(static_cast<uint32_t>(change.touched_renames));
   };
-  using SafeMode = NameNodeLink::SafeMode;
-  return namenode().Change(kAtomicChange, fill, change.fails_in_safe_mode ? SafeMode::kRefuse : SafeMode::kAsConfigured);
+  const auto in_safe_mode = change.fails_in_safe_mode ? NameNodeLink::SafeMode::kRefuse : NameNodeLink::SafeMode::kAsConfigured;
+  return namenode().Change(kAtomicChange, fill, in_safe_mode);
 }
 
 Result<std::string> RemoteFileSystem::AskLocation(InodeId inode) {

@@ -11,7 +11,7 @@
 namespace tusk::mr {
 namespace {
 
-constexpr uint64_t kMaxBytes = uint64_t{1} << 30;
+constexpr uint64_t kMaxSideDataBytes = uint64_t{1} << 30;
 
 std::string_view NameOf(const dfs::FileStatus& file) { return std::string_view(file.path).substr(file.path.rfind('/') + 1); }
 
@@ -34,20 +34,20 @@ Result<std::string> ReadSideData(dfs::FileSystem& fs, const std::string& word, S
     if (file.is_directory) continue;
     if (file.under_construction)
       return FailedPrecondition("the side data " + file.path + " is still being written; wait until it is closed");
-    if (data.size() + file.length > kMaxBytes) return too_much;
+    if (data.size() + file.length > kMaxSideDataBytes) return too_much;
     if (file.length == 0) continue;
     TaskProgress progress;
     const InputSplit all{file.path, 0, file.length, {}, file.length};
     if (as == SideData::kLines) {
       LineReader reader(fs, all, progress);
-      while (reader.Next() && data.size() <= kMaxBytes) data.append(reader.line()) += '\n';
+      while (reader.Next() && data.size() <= kMaxSideDataBytes) data.append(reader.line()) += '\n';
       TUSK_TRY(reader.status());
     } else {
-      WholeFileReader reader(fs, all, progress, kMaxBytes);
+      WholeFileReader reader(fs, all, progress, kMaxSideDataBytes);
       if (reader.Next()) reader.Apply([&data](std::string_view, std::string_view bytes) { data += bytes; });
       TUSK_TRY(reader.status());
     }
-    if (data.size() > kMaxBytes) return too_much;  // decompressed
+    if (data.size() > kMaxSideDataBytes) return too_much;  // decompressed
   }
   return data;
 }

@@ -117,7 +117,8 @@ void StripeEncoder::Order(Core& core, const Stripe& stripe, Job& job) {
       told = {nodes[target.node].info};
       told.front().storage = target.storage;
     } else if (const std::optional<Site> keeper = job.plan.keepers.of_member[i]) {
-      std::ranges::stable_partition(told, [&](const DataNodeInfo& node) { return node.id == nodes[keeper->node].info.id; });
+      std::stable_partition(told.begin(), told.end(),
+                            [&](const DataNodeInfo& node) { return node.id == nodes[keeper->node].info.id; });
     }
   }
   core.blocks.orders.Give(job.worker_id, std::move(order));

@@ -17,8 +17,8 @@ const uint64_t* volatile no_prices = nullptr;
 uint64_t (*volatile no_pricer)() = nullptr;
 
 // The sanitizers would report these faults themselves.
-[[gnu::noinline, gnu::no_sanitize("address", "undefined")]] uint64_t LookUpPrice() { return no_prices[3]; }
-[[gnu::noinline, gnu::no_sanitize("address", "undefined")]] uint64_t CallPricer() { return no_pricer() + 1; }
+__attribute__((noinline, no_sanitize("address", "undefined"))) uint64_t LookUpPrice() { return no_prices[3]; }
+__attribute__((noinline, no_sanitize("address", "undefined"))) uint64_t CallPricer() { return no_pricer() + 1; }
 [[gnu::noinline]] uint64_t ParsePrice(std::string_view text) { return std::stoull(std::string(text)) + 1; }
 
 [[gnu::noinline]] uint64_t Descend(uint64_t depth) {
