@@ -199,7 +199,7 @@ test('administrators see the backups, and other users do not', async (session) =
   await page.reload();
   await page.getByRole('row', { name: new RegExp(`^${id} .* complete files: `) }).waitFor();
   await assertReadable(page, 'backups');
-  fs.appendFileSync(path.join(repository, id, 'manifest'), 'x');
+  for (const copy of ['manifest', 'manifest.copy']) fs.appendFileSync(path.join(repository, id, copy), 'x');
   await page.reload();
   await page.getByText(`${repository} has no complete backup.`).waitFor();
   const other = await reopenAs(session, 'bob', '/backups', { allowed: /403/ });
