@@ -28,6 +28,7 @@ void TableChanges::Begin(capture::ChangeSink& sink, const GtidEvent& begin) {
   mapped_.clear();
   written_.clear();
   copied_.clear();
+  InvalidateSchemaIfBehind();
 }
 
 capture::ChangeSink& TableChanges::OpenSink() {
@@ -48,6 +49,11 @@ Result<const Schema*> TableChanges::CurrentSchema() {
 void TableChanges::InvalidateSchema() {
   schema_.reset();
   layouts_.clear();
+}
+
+// MySQL sends a transaction before it commits it, so even a schema that was read after the event may lack the definition.
+void TableChanges::InvalidateSchemaIfBehind() {
+  if (schema_ && last_definition_ && !schema_->position.Contains(*last_definition_)) InvalidateSchema();
 }
 
 void TableChanges::CopyWithDescendants(const capture::TableName& table) {
@@ -97,7 +103,10 @@ Status TableChanges::TakeStatement(const Statement& statement, bool uses_tempora
   if (begin_.is_uncommitted_alter) return OkStatus();
   const bool is_definition =
       statement.kind == kChangesCatalog || statement.kind == kChangesTables || statement.kind == kDropDatabase;
-  if (is_definition && schema_ && !schema_->position.Contains(begin_.gtid)) InvalidateSchema();
+  if (is_definition) {
+    last_definition_ = begin_.gtid;
+    InvalidateSchemaIfBehind();
+  }
   if (statement.kind == kChangesCatalog) return OkStatus();
   TUSK_ASSIGN(const Schema* schema, CurrentSchema());
   if (!statement.renamed.empty() && schema->Has(statement.tables[0]) && !uses_temporary_table)
@@ -272,6 +281,7 @@ void TableChanges::SetZeroDates(const capture::TableName& table, uint64_t count)
 }
 
 Result<std::vector<capture::ListedTable>> TableChanges::ListTables() {
+  InvalidateSchemaIfBehind();
   TUSK_ASSIGN(const Schema* schema, CurrentSchema());
   auto cascades = DescribeCascades(*schema);
   std::vector<capture::ListedTable> tables;

@@ -49,6 +49,7 @@ class TableChanges {
     std::string failure;
   };
 
+  void InvalidateSchemaIfBehind();
   capture::ChangeSink& OpenSink();
   std::string TransactionName() const;
   void CopyWithDescendants(const capture::TableName& table);
@@ -67,6 +68,8 @@ class TableChanges {
   Catalog& catalog_;
   Transcoders transcoders_;
   std::optional<Schema> schema_;
+  // The last transaction in the log that may have changed the schema.
+  std::optional<Gtid> last_definition_;
   TextByTable revisions_;
   std::map<capture::TableName, std::shared_ptr<MappedLayout>> layouts_;
   std::map<std::string, std::string> warnings_;

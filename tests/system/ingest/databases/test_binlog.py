@@ -77,6 +77,16 @@ class Binlog(BinlogCase):
         self.assert_never_copied("t")
         self.assertEqual(self.rows("SELECT * FROM t"), ["4|x|8|12|5"])
 
+    @only_mysql
+    def test_a_table_that_is_logged_before_it_is_visible_is_followed(self):
+        self.subscribe()
+        self.catch_up()
+        self.addCleanup(self.write, "SET GLOBAL sync_binlog = DEFAULT, binlog_group_commit_sync_delay = DEFAULT")
+        # The server now sends a transaction half a second before it commits it.
+        self.write("""SET GLOBAL sync_binlog = 0, binlog_group_commit_sync_delay = 500000;
+            CREATE TABLE t (id int PRIMARY KEY); INSERT INTO t VALUES (1)""")
+        self.assert_same("t")
+
     @pytest.mark.ci
     def test_changes_of_tables_are_followed(self):
         self.write("""CREATE TABLE t (id int PRIMARY KEY, a text, b int) PARTITION BY RANGE (id) (PARTITION low VALUES LESS THAN (2), PARTITION high VALUES
