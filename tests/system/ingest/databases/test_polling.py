@@ -45,6 +45,11 @@ class Polling(unittest.TestCase):
         expected = server.query(query)
         wait_until(lambda: self.cluster.psql(USER, query).stdout.splitlines() == expected, f"{query} to return {expected[:10]}")
 
+    def await_ready(self, name):
+        """The status is published a moment after the commit that it describes."""
+        query = f"SELECT DISTINCT state FROM pg_stat_subscription_tables WHERE subname = '{name}'"
+        wait_until(lambda: self.cluster.sql(USER, query).split() == ["ready"], f"the tables of {name} to be ready")
+
     @contextmanager
     def open_transaction(self, sql):
         with subprocess.Popen(["psql", "-XqAt", "-h", self.postgres.host, "-U", "admin", "postgres"], stdin=subprocess.PIPE, stdout=subprocess.PIPE,
@@ -142,6 +147,7 @@ class Polling(unittest.TestCase):
             name = self.subscribe(server, "texts", "check_column = 'id', text_columns = 'texts.v'")
             self.await_equal(server, f"SELECT id FROM {schema}.texts")
             self.assertEqual(self.cluster.psql(USER, f"SELECT v FROM {schema}.texts").stdout, expected)
+            self.await_ready(name)
             self.cluster.tusk("verify", "--subscription", name)
 
     def test_a_policy_that_hides_rows_stops_the_table(self):

@@ -1,5 +1,6 @@
 """The three parties of a history. Tusk's table is in the DFS, and the others work on a local copy."""
 import datetime as dt
+import json
 import shutil
 from collections import Counter
 from pathlib import Path
@@ -28,6 +29,15 @@ class Table:
     def upload(self):
         self.cluster.tusk("dfs", "-rm", "-r", "-skipTrash", self.remote)
         self.cluster.tusk("dfs", "-put", "-p", self.local, self.remote)
+
+    def has_spark_omitted_a_partition(self):
+        """Spark leaves a NULL out of the partition values of `remove`."""
+        for entry in self.local.glob("_delta_log/*.json"):
+            actions = [json.loads(line) for line in entry.read_text().splitlines()]
+            is_of_spark = any(action.get("commitInfo", {}).get("engineInfo", "").startswith("Apache-Spark") for action in actions)
+            if is_of_spark and any(action.get("remove", {}).get("partitionValues") == {} for action in actions):
+                return True
+        return False
 
 
 def row_of(key, partition, moment, number, n):

@@ -36,8 +36,8 @@ class History:
                 if engine.name != "Spark" or is_last or step % 4 == 0:
                     self.compare(engine)
         for engine in self.others if "feed" in self.features else []:
-            # deltalake cannot read the feed of a table with column mapping.
-            if engine.name == "Spark" or "mapping" not in self.features:
+            # deltalake cannot read the feed of a table with column mapping, nor Spark's removal of a file whose partition is NULL.
+            if engine.name == "Spark" or not ("mapping" in self.features or self.table.has_spark_omitted_a_partition()):
                 self.expect(f"the change data feed in {engine.name}", engine.feed(self.table), list(self.model.values()))
 
     def apply(self, engine, kind=None):
