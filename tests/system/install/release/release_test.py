@@ -29,6 +29,7 @@ VERSION = tomllib.loads((ROOT / "python/pyproject.toml").read_text())["project"]
 BARE = Image((Path(os.environ.get("BARE_SYSTEM", "")),))
 MAX_SECONDS_TO_FIRST_RESULTS = 120
 ARCHIVE_PREFIX = "/home/ann/moved"
+S3_HOST = "127.0.1.254"
 # Debian's Python has the package yaml.
 YAML_TO_JSON = ["/usr/bin/python3", "-c", "import json, sys, yaml; print(json.dumps(yaml.safe_load(sys.stdin)))"]
 
@@ -69,6 +70,14 @@ class InstallationTest(unittest.TestCase):
         self.assertCountEqual(system.run("tusk dfs -cat '/counts/part-*'").splitlines(), ["be\t1", "to\t2"])
         self.assertEqual(system.run("tusk sql -Atqc 'CREATE TABLE t AS SELECT 6 AS n' -c 'SELECT n * 7 FROM t'"), "42\n")
 
+    def check_s3_upload(self, system: Container, environment: str = "") -> None:
+        """A bare system has no client for HTTP but the shell."""
+        for path, body in ("notes", ""), ("notes/first.txt", "hello"):
+            request = rf"PUT /{path} HTTP/1.1\r\nHost: {S3_HOST}\r\nContent-Length: {len(body)}\r\nConnection: close\r\n\r\n{body}"
+            reply = system.run(f"bash -c 'exec 3<>/dev/tcp/{S3_HOST}/9878; printf \"{request}\" >&3; cat <&3'")
+            self.assertRegex(reply, r"\AHTTP/1.1 200 ")
+        self.assertEqual(system.run(f"{environment} tusk dfs -cat /buckets/notes/first.txt"), "hello")
+
     def wait_for_output(self, system: Container, lines: list[str]) -> None:
         wait_until(lambda: sorted(system.run("tusk dfs -cat '/out/part-*'").splitlines()) == lines, f"the stream writes {lines}",
                    interval=0.5, retry_on=(AssertionError,))
@@ -97,7 +106,7 @@ class Archive(InstallationTest):
         system.run(f"cd; tar xf /tmp/tusk-*.tar.gz; mv tusk-* {ARCHIVE_PREFIX}")
         return system, arrival
 
-    def test_runs_a_job_and_a_query_without_any_further_package(self) -> None:
+    def test_runs_a_job_a_query_and_an_s3_upload_without_any_further_package(self) -> None:
         system, _ = self.unpack("", "bare")
         libraries = system.run(f"ldd {ARCHIVE_PREFIX}/bin/* {ARCHIVE_PREFIX}/lib/tusk/examples/*")
         self.assertNotIn("not found", libraries)
@@ -105,9 +114,10 @@ class Archive(InstallationTest):
         self.check_licenses(system, ARCHIVE_PREFIX)
         system.run(f"test -s {ARCHIVE_PREFIX}/share/doc/tusk/licenses/debian/libfuse3-3")
         self.assertEqual(system.run("env -u TUSK_CONF tusk version"), f"tusk {VERSION}\n")
-        system.run("ulimit -Sn 1024; env -u TUSK_CONF tusk cluster start --nodes 1 --dir ~/cluster --tablets --ingest --flows")
+        system.run("ulimit -Sn 1024; env -u TUSK_CONF tusk cluster start --nodes 1 --dir ~/cluster --tablets --ingest --flows --s3")
         self.assertNotIn("LimitNOFILE", system.run("tusk doctor || true"))
         self.check_job_and_query(system, ARCHIVE_PREFIX)
+        self.check_s3_upload(system)
 
     def test_runs_a_job_a_query_and_a_python_stream_within_two_minutes(self) -> None:
         system, arrival = self.unpack("apt-get update; apt-get install -y --no-install-recommends python3", "python")
@@ -176,6 +186,12 @@ class Packages(InstallationTest):
         self.check_stream(system)
         self.assertLess(time.monotonic() - arrival, MAX_SECONDS_TO_FIRST_RESULTS)
         self.check_stream_restart(system)
+
+    def test_takes_an_s3_upload(self) -> None:
+        add_network("s3")
+        system = self.enterContext(Container(self.image, self.work, "s3"))
+        system.run("env -u TUSK_CONF tusk cluster start --nodes 1 --s3 --dir /tmp/cluster")
+        self.check_s3_upload(system, "TUSK_CONF=/tmp/cluster/tusk.toml")
 
     def test_the_compose_files_nodes_survive_the_loss_of_one_and_keep_their_data_in_volumes(self) -> None:
         services = json.loads(subprocess.check_output(YAML_TO_JSON, input=(CONTAINER_FILES / "compose.yaml").read_bytes()))["services"]
