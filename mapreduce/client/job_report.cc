@@ -129,6 +129,10 @@ std::string SummaryText(const JobStatus& status) {
   return text + CountersText(status.counters);
 }
 
+std::string FailureText(const JobStatus& status) {
+  return status.id + (status.state == JobState::kKilled ? " was killed: " : " failed: ") + status.failure;
+}
+
 std::string CountersJson(const std::map<std::string, int64_t>& counters) {
   return JsonObject([&](JsonWriter& json) {
     for (const auto& [name, value] : counters) json.Add(name, value);

@@ -56,6 +56,8 @@ class ProgressLine {
 
 // "job_1_0001 (wordcount) succeeded in 4.2 s: 20 maps, 1 reduces" and the counters, one a line, by name.
 std::string SummaryText(const JobStatus& status);
+// For a job that has failed or was killed: "job_1_0001 was killed: REASON". The JobTracker also kills jobs by itself.
+std::string FailureText(const JobStatus& status);
 std::string SummaryJson(const JobStatus& status);
 std::string CountersText(const std::map<std::string, int64_t>& counters);
 std::string CountersJson(const std::map<std::string, int64_t>& counters);

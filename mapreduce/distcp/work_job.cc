@@ -27,9 +27,7 @@ Result<WorkJobResults> SubmitAndWatch(JobClient& jobs, dfs::FileSystem& fs, cons
   std::fprintf(stderr, "%s submitted: %s, %zu maps\n", id.c_str(), job.name.c_str(), job.splits.size());
   ProgressLine line;
   TUSK_ASSIGN(const JobStatus status, jobs.Watch(id, [&line](const JobStatus& now) { line.Show(now); }));
-  if (status.state != JobState::kSucceeded) {
-    return Aborted(id + (status.state == JobState::kFailed ? " failed: " + status.failure : " was killed"));
-  }
+  if (status.state != JobState::kSucceeded) return Aborted(FailureText(status));
   WorkJobResults results{.maps = {}, .was_interrupted = status.failed_attempts + status.killed_attempts > 0};
   results.maps.resize(job.splits.size());
   TUSK_TRY(ParallelFor(results.maps.size(), kRequestThreads, [&](size_t map) -> Status {

@@ -325,8 +325,7 @@ class Session {
     } else {
       std::fprintf(stderr, "%s", SummaryText(status).c_str());
     }
-    if (status.state == JobState::kFailed) return Aborted(status.id + " failed: " + status.failure);
-    if (status.state != JobState::kSucceeded) return Aborted(status.id + " was killed");
+    if (status.state != JobState::kSucceeded) return Aborted(FailureText(status));
     return status.counters;
   }
 

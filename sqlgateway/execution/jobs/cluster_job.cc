@@ -42,7 +42,7 @@ RunJob OnCluster(mr::JobClient& client, std::string binary, std::string name, st
     if (const auto rounded = status.counters.find(kRoundedValuesCounter); rounded != status.counters.end())
       engine::rounded_value_count += static_cast<uint64_t>(rounded->second);
     if (status.state == mr::JobState::kSucceeded) return OkStatus();
-    if (status.state == mr::JobState::kKilled) return Status(Code::kCancelled, id + ", which ran the query, was killed");
+    if (status.state == mr::JobState::kKilled) return Cancelled(id + ", which ran the query, was killed: " + status.failure);
     // The report of a task that exceeded its limit names the setting.
     if (status.failure.find("mapreduce.task_memory") != std::string::npos)
       return Refuse(sqlstate::kOutOfMemory, "a task of " + id + " has run out of memory");

@@ -79,6 +79,13 @@ def test_a_full_disk_gets_no_tasks(cluster, tmp_path):
         assert "b/tasks is full" in trackers(cluster)[tmp_path.name]["disk_problem"]
 
 
+def test_the_submitter_learns_that_its_job_was_killed_for_filling_the_disks(cluster, tmp_path):
+    with tracker(cluster, tmp_path):
+        job = ShellJob(cluster, "too_large", "yes $(seq -s - 300) | head -n 5000", maps=100, reducers=1)
+        assert job.wait()["state"] == "KILLED"
+        assert f"{job.id} was killed: the disks of all TaskTrackers were full" in job.log.read_text()
+
+
 def test_a_deleted_cache_is_filled_again(cluster, tmp_path):
     with tracker(cluster, tmp_path) as disks:
         for name in ("cached", "fetched_again"):
