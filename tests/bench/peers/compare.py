@@ -7,9 +7,11 @@ output. Each command writes a new output, and none in a DFS is deleted before th
 import argparse
 import contextlib
 import os
+import shutil
 import statistics
 import subprocess
 import sys
+import tempfile
 import time
 from pathlib import Path
 
@@ -79,6 +81,13 @@ def measure(peers: list[System], work: str, source: str, options: argparse.Names
     return [f"{statistics.median(taken):.3g} s" if taken else "" for taken in seconds.values()]
 
 
+def check_free_space(options: argparse.Namespace) -> None:
+    needed = options.mb * (20 + 8 * options.rounds) // 1000
+    free = shutil.disk_usage(tempfile.gettempdir()).free // 10**9
+    if free < needed:
+        raise SystemExit(f"this needs {needed} GB in {tempfile.gettempdir()}, which has {free} GB free; lower --mb or --rounds, or set TMPDIR")
+
+
 def main() -> None:
     works = [work for table in TABLES for work in table]
     parser = argparse.ArgumentParser(description=__doc__)
@@ -88,6 +97,7 @@ def main() -> None:
     parser.add_argument("--nodes", type=int, default=3, help="of Tusk")
     parser.add_argument("--only", nargs="+", choices=works, default=works)
     options = parser.parse_args()
+    check_free_space(options)
     with contextlib.ExitStack() as stack:
         cluster = stack.enter_context(LocalCluster(nodes=options.nodes))
         os.environ.update(cluster.environment())
