@@ -80,7 +80,8 @@ def test_a_full_disk_gets_no_tasks(cluster, tmp_path):
 
 
 def test_the_submitter_learns_that_its_job_was_killed_for_filling_the_disks(cluster, tmp_path):
-    with tracker(cluster, tmp_path):
+    # The reserve exceeds a map's output, so the disks count as full before a write fails.
+    with tracker(cluster, tmp_path, {"tasktracker.reserved_bytes": "100m"}):
         job = ShellJob(cluster, "too_large", "yes $(seq -s - 300) | head -n 5000", maps=100, reducers=1)
         assert job.wait()["state"] == "KILLED"
         assert f"{job.id} was killed: the disks of all TaskTrackers were full" in job.log.read_text()
