@@ -39,8 +39,8 @@ Result<int> CreateVerb(const Context& context) {
   CreateOptions options{.max_age_ms = context.config.Get(kBackupMaxAge).count()};
   TUSK_ASSIGN(options.revoked, FetchRevoked(context.config));
   auto streams = FetchRunningStreams(context.config, context.files);
-  if (streams.ok()) options.streams = *std::move(streams);
   if (!streams.ok()) WarnOfBackups("a restore will not name the running streams: " + streams.status().message());
+  if (streams.ok()) options.streams = *std::move(streams);
   int code = cli::kExitOk;
   options.lost = [](const std::string& path) { PrintFinding("lost", path); };
   options.finished = [&code](const FinishedBackup& backup) {
