@@ -23,6 +23,8 @@ size_t LengthOfLiteralWord(std::string_view text) {
 }  // namespace
 
 std::string_view ShortenFunctionName(std::string_view demangled, std::span<char> to) {
+  // The compiler's copies and parts of a function, such as "[clone .cold]", are one function to its author.
+  demangled = demangled.substr(0, demangled.find(" [clone ."));
   size_t size = 0, depth = 0;
   bool has_parameters = false;
   while (!demangled.empty()) {

@@ -26,6 +26,11 @@ TEST(FunctionName, LosesItsReturnTypeAndArguments) {
   EXPECT_EQ(ShortName("LookUpPrice(int)", 4), "Look");
 }
 
+TEST(FunctionName, IsTheSameForTheCompilersClones) {
+  EXPECT_EQ(ShortName("(anonymous namespace)::ParsePrice(int) [clone .isra.0] [clone .cold]"),
+            "(anonymous namespace)::ParsePrice()");
+}
+
 TEST(FunctionName, TellsTheJobsCodeFromOthers) {
   EXPECT_EQ(OwnerOfFunction("Job::Map()", "/usr/lib/tusk/examples/grep"), CodeOwner::kJob);
   EXPECT_EQ(OwnerOfFunction("RegionOf()", "/data/jobs/1/lib/libregions.so"), CodeOwner::kJob);
