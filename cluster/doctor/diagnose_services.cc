@@ -1,8 +1,9 @@
-// Judges conditions that daemons report about themselves: certificates, metadata disks and SQL workers.
+// Judges conditions that daemons report about themselves: whom they trust, certificates, metadata disks and SQL workers.
 #include <algorithm>
 
 #include "cluster/doctor/diagnose.h"
 #include "common/base/time_text.h"
+#include "common/security/settings.h"
 #include "common/text/json_fields.h"
 
 namespace tusk::cluster {
@@ -11,6 +12,25 @@ namespace {
 // The alert CertificateExpires has the same two limits.
 constexpr int64_t kCertificateWarningMs = int64_t{30} * 24 * 3'600'000, kCertificateCriticalMs = int64_t{7} * 24 * 3'600'000;
 constexpr int64_t kRecentInvalidationMs = 3'600'000;
+
+// This is only advice, because the operator has asked for it. Daemons with the same list get one finding.
+void DiagnoseOpenAccess(const ClusterFacts& facts, std::vector<Finding>* findings) {
+  const auto report = [&](std::string HostFacts::*list, const char* kind, const std::string& whom, std::string_view setting) {
+    std::map<std::string, std::vector<std::string>> daemons_by_list;
+    for (const DaemonFacts& daemon : facts.daemons) {
+      if (daemon.host && !((*daemon.host).*list).empty()) daemons_by_list[(*daemon.host).*list].push_back(daemon.member.name);
+    }
+    for (const auto& [trusted, names] : daemons_by_list) {
+      findings->push_back(
+          {Finding::Severity::kAdvice, kind, names.size() == facts.daemons.size() ? "the cluster" : FirstAndOthers(names),
+           (names.size() == 1 || names.size() == facts.daemons.size() ? "is open to " : "are open to ") + whom + trusted,
+           std::string(setting) + " admits them without authentication, so they can act as any user",
+           "tusk security init DIRECTORY    (to secure the cluster, unless you trust them all)"});
+    }
+  };
+  report(&HostFacts::trusted_accounts, "open-to-accounts", "the local accounts ", security::kTrustedAccounts.name);
+  report(&HostFacts::trusted_networks, "open-to-networks", "everybody in ", security::kTrustedNetworks.name);
+}
 
 // Daemons often share one certificate, so those with the same expiry time get one finding.
 void DiagnoseCertificates(const ClusterFacts& facts, std::vector<Finding>* findings) {
@@ -69,6 +89,7 @@ void DiagnoseViews(const ClusterFacts& facts, std::vector<Finding>* findings) {
 }  // namespace
 
 void DiagnoseServices(const ClusterFacts& facts, std::vector<Finding>* findings) {
+  DiagnoseOpenAccess(facts, findings);
   DiagnoseCertificates(facts, findings);
   DiagnoseKeytabs(facts, findings);
   DiagnoseMetadataDisks(facts, findings);

@@ -78,8 +78,8 @@ void DiagnoseAccess(const std::vector<DaemonFacts>& daemons, std::vector<Finding
   }
   if (names.empty()) return;
   findings->push_back({Finding::Severity::kCritical, "access-refused", FirstAndOthers(names),
-                       "refused the token or certificate of this command, and could not be checked", cause,
-                       "tusk security show    (then ask an administrator for a new token)"});
+                       "refused this command, and could not be checked", cause,
+                       "tusk security show    (then ask an administrator to admit your account, or for a new token)"});
 }
 
 std::string LocalCluster() {

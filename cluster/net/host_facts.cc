@@ -28,7 +28,9 @@ constexpr std::pair<const char*, std::string HostFacts::*> kTexts[] = {{"role", 
                                                                        {"name", &HostFacts::name},
                                                                        {"version", &HostFacts::version},
                                                                        {"host_name", &HostFacts::host_name},
-                                                                       {"network", &HostFacts::network}};
+                                                                       {"network", &HostFacts::network},
+                                                                       {"trusted_accounts", &HostFacts::trusted_accounts},
+                                                                       {"trusted_networks", &HostFacts::trusted_networks}};
 constexpr std::pair<const char*, int64_t HostFacts::*> kNumbers[] = {{"time_ms", &HostFacts::time_ms},
                                                                      {"open_files", &HostFacts::open_files},
                                                                      {"file_limit", &HostFacts::file_limit},

@@ -27,6 +27,8 @@ struct HostFacts {
   int64_t listed_namenodes = 0;           // in the settings with which the daemon started; 0: unknown
   // Since the start of the machine: "ListenOverflows", "ListenDrops", "RetransSegs", "OutSegs".
   std::map<std::string, int64_t> counters = {};
+  // Whom the daemon serves without authentication besides its own account and root, as its settings list them.
+  std::string trusted_accounts = {}, trusted_networks = {};
 };
 
 HostFacts ReadHostFacts(const std::string& role, const std::string& name);

@@ -8,7 +8,9 @@
 #include "cluster/net/reach.h"
 #include "cluster/net/socket_groups.h"
 #include "common/base/json_writer.h"
+#include "common/net/wire_security.h"
 #include "common/rpc/peer_report.h"
+#include "common/security/settings.h"
 #include "dfs/protocol/settings.h"
 #include "mapreduce/protocol/settings.h"
 
@@ -87,9 +89,15 @@ void AnswerReach(http::Exchange& exchange, const config::Config& config) {
 
 void AddNetworkPages(http::HttpServer& server, const std::string& role, const config::Config& config) {
   const int64_t namenodes = 1 + std::ranges::count(config.Get(dfs::kNameNodeAddress), ',');
-  server.Route("GET", "/network/host.json", [role, namenodes, name = NodeNameOf(role, config)](const http::Request&) {
+  const bool is_secured = net::WireSecurity::InUse() != nullptr;
+  const std::string name = NodeNameOf(role, config);
+  const std::string accounts = is_secured ? "" : config.Get(security::kTrustedAccounts);
+  const std::string networks = is_secured ? "" : config.Get(security::kTrustedNetworks);
+  server.Route("GET", "/network/host.json", [role, name, namenodes, accounts, networks](const http::Request&) {
     HostFacts facts = ReadHostFacts(role, name);
     facts.listed_namenodes = namenodes;
+    facts.trusted_accounts = accounts;
+    facts.trusted_networks = networks;
     return http::Response::Json(ToJson(facts));
   });
   server.Route("GET", "/network/peers.json", [](const http::Request&) { return http::Response::Json(PeersJson()); });

@@ -175,6 +175,26 @@ TEST_F(DoctorOfThreeMasters, ReportsAProblemThatSeveralMastersSeeOnce) {
   EXPECT_EQ(Kinds(), Strings{"master-group namenode1"});
 }
 
+TEST_F(Doctor, SaysToWhomTheClusterIsOpen) {
+  for (DaemonFacts& daemon : facts_.daemons) {
+    daemon.host->trusted_accounts = "ann,@tusk";
+    daemon.host->trusted_networks = "10.0.0.0/24";
+    daemon.host = ParseHostFacts(ToJson(*daemon.host));
+  }
+  ASSERT_EQ(Kinds(), (Strings{"open-to-accounts the cluster", "open-to-networks the cluster"}));
+  EXPECT_EQ(Diagnose(facts_)[0].problem, "is open to the local accounts ann,@tusk");
+  EXPECT_EQ(Diagnose(facts_)[1].problem, "is open to everybody in 10.0.0.0/24");
+  EXPECT_FALSE(AnyWrong(Diagnose(facts_)));
+}
+
+TEST_F(Doctor, NamesTheDaemonsThatAreOpenIfTheOthersAreNot) {
+  Daemon("namenode").host->trusted_networks = "0.0.0.0/0";
+  for (const char* name : {"node1/datanode", "node2/datanode"}) Daemon(name).host->trusted_networks = "10.0.0.0/24";
+  ASSERT_EQ(Kinds(), (Strings{"open-to-networks namenode", "open-to-networks node1/datanode and 1 other daemon"}));
+  EXPECT_EQ(Diagnose(facts_)[0].problem, "is open to everybody in 0.0.0.0/0");
+  EXPECT_EQ(Diagnose(facts_)[1].problem, "are open to everybody in 10.0.0.0/24");
+}
+
 TEST_F(Doctor, ReportsRefusedCredentialsOnceForAllDaemons) {
   facts_.statuses.clear();
   for (DaemonFacts& daemon : facts_.daemons) {
