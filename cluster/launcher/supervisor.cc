@@ -7,6 +7,7 @@
 #include <sys/file.h>
 #include <sys/signalfd.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
 #include <sys/un.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -169,8 +170,9 @@ Status Supervisor::ListenForCommands() {
   std::memcpy(address.sun_path, path.c_str(), path.size());
   ::unlink(path.c_str());  // ours: the lock is held
   listener_ = FileDescriptor(::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0));
+  // Whoever can connect can stop the cluster, so the umask does not decide that.
   if (listener_.get() < 0 || ::bind(listener_.get(), reinterpret_cast<sockaddr*>(&address), sizeof(address)) != 0 ||
-      ::listen(listener_.get(), 16) != 0) {
+      ::chmod(path.c_str(), 0600) != 0 || ::listen(listener_.get(), 16) != 0) {
     return FromErrno(errno, "cannot listen on " + path);
   }
   return OkStatus();
