@@ -15,6 +15,7 @@
 #include "cluster/launcher/process.h"
 #include "cluster/launcher/readiness.h"
 #include "common/base/try.h"
+#include "common/security/settings.h"
 #include "tests/harness/eventually.h"
 #include "tests/harness/loopback.h"
 #include "tests/harness/process_cluster.h"
@@ -95,6 +96,7 @@ Status Members::StartMember(int member) {
                                              "coordination.snapshot_every=1m",
                                              "daemon.metadata_reserve=0"};
   std::vector<std::string> arguments = {"coordinator"};
+  if (network_) arguments.insert(arguments.end(), {"--set", std::string(security::kTrustedNetworks.name) + "=10.77.0.0/24"});
   for (const std::string& setting : settings) {
     arguments.emplace_back("--set");
     arguments.push_back(setting);

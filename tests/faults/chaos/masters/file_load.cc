@@ -13,6 +13,7 @@
 #include "common/base/try.h"
 #include "common/cli/flags.h"
 #include "common/observe/logging.h"
+#include "common/security/use_security.h"
 #include "dfs/protocol/settings.h"
 #include "tests/faults/chaos/judge.h"
 #include "tests/faults/chaos/masters/namespace_clients.h"
@@ -27,10 +28,13 @@ constexpr std::chrono::seconds kFileRound{10};
 // Files are verified after each of these rounds and then deleted, so that a long run needs no more disk than a short one.
 constexpr size_t kFileRoundsKept = 3;
 
-Result<std::shared_ptr<dfs::FileSystem>> ConnectLoadClient(bool standby_reads) {
+config::Config::Sources SourcesOfLoad() {
   const char* const file = std::getenv("TUSK_CONF");
-  TUSK_ASSIGN(auto config,
-              config::Config::Load({dfs::kDfsSettings}, {.file = file != nullptr ? file : "", .allow_unknown_sections = true}));
+  return {.file = file != nullptr ? file : "", .allow_unknown_sections = true};
+}
+
+Result<std::shared_ptr<dfs::FileSystem>> ConnectLoadClient(bool standby_reads) {
+  TUSK_ASSIGN(auto config, config::Config::Load({dfs::kDfsSettings}, SourcesOfLoad()));
   TUSK_TRY(config.Set("dfs.standby_reads", standby_reads ? "true" : "false"));
   TUSK_ASSIGN(const auto options, dfs::ClientOptions::FromConfig(config));
   return dfs::FileSystem::Connect(options);
@@ -77,6 +81,7 @@ class FileRounds {
 };
 
 Status RunFileLoad(uint64_t seed) {
+  TUSK_TRY(security::LoadAndUse({dfs::kDfsSettings}, SourcesOfLoad()).status());
   std::vector<std::shared_ptr<dfs::FileSystem>> connections;
   for (int client = 0; client < kNamespaceClients; ++client) {
     TUSK_ASSIGN(auto fs, ConnectLoadClient(client % 2 == 0));
