@@ -81,9 +81,16 @@ void StageNode::ReleaseHeld() {
 }
 
 void StageNode::TurnClock() {
-  if (!std::exchange(has_repeated_watermark_, true) && merger_.merged() != stream::Mark{})
+  if (!stores_watermarks()) merger_.DropMemory();
+  const bool is_first_batch = !std::exchange(has_repeated_watermark_, true);
+  if (const auto merged = merger_.Resume()) {
+    chunk_.marks.push_back(*merged);
+  } else if (is_first_batch && merger_.merged() != stream::Mark{}) {
     chunk_.marks.push_back(merger_.merged());
+  }
   if (next_clock_timer_ <= graph_.batch.clock) Run(true, false);
+  // A later union must have these marks before the batch's first record, as it has them after a restart.
+  Flush();
 }
 
 void StageNode::Flush() {
@@ -97,10 +104,13 @@ void StageNode::EndLevel() {
 
 void StageNode::Run(bool begins_batch, bool ends_batch) {
   const Chunk chunk = std::exchange(chunk_, {});
-  Numbers watermarks;
-  for (const stream::Mark& mark : chunk.marks) watermarks.push_back(mark.watermark);
   Numbers header = {kRun, options_.stage, graph_.batch.clock, watermark_, begins_batch, ends_batch};
-  if (!watermarks.empty()) watermark_ = watermarks.back();
+  Numbers watermarks;
+  // The marks of a merger without memory can fall, but the watermark that a function sees does not.
+  for (const stream::Mark& mark : chunk.marks) {
+    watermark_ = std::max(watermark_, mark.watermark);
+    watermarks.push_back(watermark_);
+  }
   has_unsaved_state_ = options_.is_stateful && !ends_batch;
   std::string reply =
       worker_->Call({BytesOf(header), BytesOf(watermarks), BytesOf(chunk.ports), BytesOf(chunk.times), BytesOf(chunk.steps),
@@ -159,7 +169,8 @@ void StageNode::Emit(const std::string_view* parts, const Chunk& chunk, const st
 }
 
 void StageNode::SaveChanges(stream::StateChanges* changes) {
-  if (options_.is_exchanged || options_.is_broadcast_timed) merger_.Save(changes);
+  if (stores_watermarks()) merger_.Save(changes);
+  merger_.Pause();
   state_.SaveChanges(changes);
 }
 

@@ -2,7 +2,7 @@
 // It collects records and watermarks into chunks, lets the worker run each chunk, and emits the results between the same watermarks.
 //
 // State: as stage_state.h; the worker returns its changes with the last chunk of a batch. Also the watermarks that come through an
-//        exchange. Sources and stages repeat their watermarks after a restart, so the others need not be stored.
+//        exchange. Sources and stages repeat their watermarks after a restart, so the others are not stored, and have no memory.
 // Errors: thrown; the message has Python's traceback and the record.
 // Thread: the task's.
 #pragma once
@@ -90,6 +90,7 @@ class StageNode final : public stream::Node {
     std::optional<stream::Mark> mark{};
   };
 
+  bool stores_watermarks() const { return options_.is_exchanged || options_.is_broadcast_timed; }
   void Add(size_t input, const Record& record, stream::Time time);
   void Merge(size_t input, stream::Mark mark);
   void ReleaseHeld();

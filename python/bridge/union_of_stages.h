@@ -1,5 +1,5 @@
 // The union of some outputs of stages. Unlike stream::UnionNode it has no state, because stages repeat their watermarks after a
-// restart. A changed program may therefore add and remove unions.
+// restart. A changed program may therefore add and remove unions. Its merger has no memory, which a restart would lose.
 //
 // Thread: the task's.
 #pragma once
@@ -22,6 +22,12 @@ class UnionOfStages final : public stream::Node {
   stream::Emitter<Record> out;
   stream::Receiver<Record>* port(size_t input) { return &ports_.at(input); }
   stream::WatermarkMerger* merger() override { return &merger_; }
+  void SaveChanges(stream::StateChanges*) override { merger_.Pause(); }
+  // What the inputs tell at the beginning of a batch counts all at once, as it does in a replay.
+  void TurnClock() override {
+    merger_.DropMemory();
+    if (const auto merged = merger_.Resume()) out.Advance(*merged);
+  }
   bool Has(const void* receiver) const override {
     return std::ranges::any_of(ports_, [receiver](const Port& one) { return &one == receiver; });
   }

@@ -70,6 +70,15 @@ def put(path, data):
     cluster.tusk("dfs", "-put", "upload", path)
 
 
+def figure(stream, name):
+    return (json.loads(cluster.tusk("stream", "status", stream, "--json"))["driver"] or {}).get(name)
+
+
+def append_and_wait(stream, path, data, records):
+    cluster.tusk("dfs", "-appendToFile", "-", path, stdin=data)
+    wait_until(lambda: figure(stream, "records") == records, f"{records} records")
+
+
 def workers():
     """Returns the Python workers of this cluster, each with its task."""
     found = []
@@ -190,6 +199,39 @@ count_by_tens(lines("/idle/history").assign_timestamps_and_watermarks(times).uni
         wait_until(lambda: "nothing is stuck" in cluster.run("tusk", "stream", "why-stuck", "idle").stdout, "the restart")
         self.assertNotRegex(cluster.tusk("stream", "why-stuck", "idle"), "ended it|failed")
         cluster.tusk("stream", "stop", "idle")
+
+    def test_each_batch_of_a_union_is_the_same_in_a_replay(self):
+        body = WINDOWS + '''
+def followed(name): return env.from_source(FileSource.for_record_stream_format(StreamFormat.text_line_format(), f"/again/{name}").follow().build(), times, name)
+count_by_tens(followed("left").union(followed("right")), "/again/out")'''
+        put("/again/left/a", b"1\n")
+        cluster.tusk("dfs", "-mkdir", "/again/right")
+        run("--detached", "--parallelism", "2", program("again", body))
+        self.addCleanup(cluster.run, "tusk", "stream", "cancel", "again")
+        steps = [("right/a", "2\n95\n"), ("left/a", "12\n25\n"), ("right/b", "96\n"), ("left/a", "38\n99\n"), ("left/b", "91\n")]
+        count = 1
+        for path, data in steps:
+            append_and_wait("again", f"/again/{path}", data, count := count + data.count("\n"))
+        for batch in range(1, figure("again", "batch") + 1):
+            self.assertIn("output and state are the same", cluster.tusk("stream", "replay", "again", str(batch)))
+
+    def test_a_file_that_began_under_one_task_holds_the_watermark_after_a_rescaling(self):
+        body = WINDOWS + '''
+live = FileSource.for_record_stream_format(StreamFormat.text_line_format(), "/{name}/in").follow().build()
+count_by_tens(env.from_source(live, times, "live"), "/{name}/out")'''
+        # A file's inode chooses its task, so the two files have different tasks in only some of the rounds.
+        for name in ("scaled1", "scaled2", "scaled3"):
+            put(f"/{name}/in/fast", b"50\n")
+            run("--detached", "--parallelism", "3", program(name, body.format(name=name)))
+            self.addCleanup(cluster.run, "tusk", "stream", "cancel", name)
+            wait_until(lambda name=name: figure(name, "records") == 1, "the first record")
+            cluster.tusk("stream", "restart", name, "--parallelism", "1")
+            append_and_wait(name, f"/{name}/in/slow", "10\n", 2)
+            cluster.tusk("stream", "restart", name, "--parallelism", "3")
+            append_and_wait(name, f"/{name}/in/fast", "200\n", 3)
+            append_and_wait(name, f"/{name}/in/slow", "60\n200\n", 5)
+            wait_until(lambda name=name: lines_in(f"/{name}/out") == ["(5, 1)", "(6, 1)"], "the window of the slow file")
+            cluster.tusk("stream", "stop", name)
 
     def test_a_bounded_program_that_keeps_its_state_gives_new_records_their_windows(self):
         nightly = program("nightly", WINDOWS + 'count_by_tens(lines("/nightly/in").assign_timestamps_and_watermarks(times), "/nightly/out")')
