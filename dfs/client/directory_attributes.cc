@@ -37,8 +37,9 @@ Status CopyGroup(FileSystem& fs, const FileStatus& original, const FileStatus& c
 }
 
 // Nothing is changed without need, because the copy belongs to its parent's owner where the default ACL says so.
-Status CopyPermissions(FileSystem& fs, const std::string& original, const std::string& copy) {
-  TUSK_ASSIGN(const AclStatus wanted, fs.GetAcl(original));
+Status CopyPermissions(FileSystem& fs, const std::string& original, const std::string& copy, std::optional<uint16_t> mode = {}) {
+  TUSK_ASSIGN(AclStatus wanted, fs.GetAcl(original));
+  wanted.mode = mode.value_or(wanted.mode);
   TUSK_ASSIGN(const AclStatus found, fs.GetAcl(copy));
   if (wanted.mode == found.mode && wanted.entries == found.entries) return OkStatus();
   // Replacing the list alone would keep default entries if the original has none.
@@ -58,10 +59,11 @@ Status CopyDirectoryAttributes(FileSystem& fs, const std::string& original, cons
   return CopyPermissions(fs, original, copy);
 }
 
-Status CopyFilePermissions(FileSystem& fs, const FileStatus& original, const FileStatus& copy) {
-  if (original.group == copy.group && original.mode == copy.mode && !original.has_acl && !copy.has_acl) return OkStatus();
+Status CopyFilePermissions(FileSystem& fs, const FileStatus& original, const FileStatus& copy, std::optional<uint16_t> mode) {
+  if (original.group == copy.group && mode.value_or(original.mode) == copy.mode && !original.has_acl && !copy.has_acl)
+    return OkStatus();
   TUSK_TRY(CopyGroup(fs, original, copy));
-  return CopyPermissions(fs, original.path, copy.path);
+  return CopyPermissions(fs, original.path, copy.path, mode);
 }
 
 }  // namespace tusk::dfs

@@ -4,6 +4,7 @@
 // Thread: any; blocks.
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "dfs/client/file_system.h"
@@ -14,7 +15,8 @@ namespace tusk::dfs {
 // either gets the same attributes. The owner, quotas and extended attributes are not copied.
 Status CopyDirectoryAttributes(FileSystem& fs, const std::string& original, const std::string& copy);
 
-// Gives the caller's file `copy` the group, mode and ACL of the file `original`.
-Status CopyFilePermissions(FileSystem& fs, const FileStatus& original, const FileStatus& copy);
+// Gives the caller's file `copy` the group, mode and ACL of the file `original`. A `mode` stands in for the original's, and
+// so also bounds the entries of the ACL until the copy gets another mode.
+Status CopyFilePermissions(FileSystem& fs, const FileStatus& original, const FileStatus& copy, std::optional<uint16_t> mode = {});
 
 }  // namespace tusk::dfs

@@ -30,4 +30,5 @@ struct AttributeChange {
   xattrValue @6 :Data;
   mode @7 :UInt16;
   owner @8 :Data;
+  replaces @9 :Data;         # empty: the permissions stay
 }

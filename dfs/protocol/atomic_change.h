@@ -67,6 +67,9 @@ struct AttributeChange {
   Xattr xattr{};
   uint16_t mode = 0;
   std::string owner{};
+  // Names the file that the one at `path` is about to replace. After the change, the file at `path` gets the group, mode and ACL
+  // which that file has at this moment, or those of a new file if there is none. NameNodes up to 0.3.0 leave this out.
+  std::string replaces{};
 
   bool Covers(bool is_directory) const { return scope != (is_directory ? Scope::kFiles : Scope::kDirectories); }
   bool operator==(const AttributeChange&) const = default;

@@ -46,6 +46,7 @@ void ToWire(const AttributeChange& change, wire::AttributeChange::Builder out) {
   out.setXattrValue(AsData(change.xattr.value));
   out.setMode(change.mode);
   out.setOwner(AsData(change.owner));
+  if (!change.replaces.empty()) out.setReplaces(AsData(change.replaces));
 }
 
 Result<PathCondition> FromWire(wire::PathCondition::Reader condition) {
@@ -69,6 +70,9 @@ Result<AttributeChange> FromWire(wire::AttributeChange::Reader change) {
                        .mode = change.getMode(),
                        .owner = AsString(change.getOwner())};
   TUSK_ASSIGN(read.path, NormalizePath(AsString(change.getPath())));
+  if (change.getReplaces().size() > 0) {
+    TUSK_ASSIGN(read.replaces, NormalizePath(AsString(change.getReplaces())));
+  }
   const auto entries = change.getEntries();
   if (read.kind > AttributeChange::Kind::kVersionXattr || read.scope > AttributeChange::Scope::kFiles || read.mode > 07777 ||
       entries.size() > kMaxEntriesOfChange)

@@ -25,7 +25,9 @@ inline constexpr uint16_t kInheritanceLevel = 1;
 inline constexpr uint16_t kAtomicChangeLevel = 2;
 // This one has added erasure coding.
 inline constexpr uint16_t kErasureCodingLevel = 3;
-inline constexpr uint16_t kEditLevel = kErasureCodingLevel;
+// This one has added `replaces` to the attribute changes of an atomic change.
+inline constexpr uint16_t kReplacedPermissionsLevel = 4;
+inline constexpr uint16_t kEditLevel = kReplacedPermissionsLevel;
 
 class PeerLevels {
  public:

@@ -8,6 +8,7 @@
 
 #include "common/storage/crc32c.h"
 #include "dfs/namenode/namespace/xattrs.h"
+#include "dfs/namenode/ops/inherit.h"
 #include "dfs/protocol/atomic_change_wire.h"
 #include "dfs/protocol/path.h"
 
@@ -75,6 +76,29 @@ Status ChangeAttributeOf(Transaction& tx, const EditContext& context, const std:
   return Internal("unreachable");
 }
 
+// Nobody gets a group by this who is not in it, and could not inherit it beside the replaced file.
+Status TakeReplacedPermissions(Transaction& tx, const EditContext& context, const AttributeChange& change) {
+  const Identity& who = context.who;
+  TUSK_ASSIGN(Found file, FindAllowed(tx, who, change.path, {.at_end = AtEnd::kLink}));
+  if (file.inode.is_directory || !file.inode.symlink.empty())
+    return InvalidArgument("cannot give " + change.path + " the permissions of " + change.replaces + ": it is not a file");
+  const Result<Found> found = FindAllowed(tx, who, change.replaces, {.at_end = AtEnd::kLink});
+  if (!found.ok() && found.status().code() != Code::kNotFound) return found.status();
+  if (!found.ok() || found->inode.is_directory || !found->inode.symlink.empty())
+    return InheritAttributes(tx, context, file.id, static_cast<uint16_t>(~file.inode.mode & 0777));
+  const Inode& replaced = found->inode;
+  if (file.inode.group == replaced.group && file.inode.mode == replaced.mode && file.inode.acl == replaced.acl) return OkStatus();
+  TUSK_TRY(CheckOwner(who, change.path, file.inode));
+  if (file.inode.group != replaced.group && GetInode(tx, replaced.parent).group != replaced.group) {
+    TUSK_TRY(ApplyOwner(tx, who, change.path, "", replaced.group));
+  }
+  file.inode.group = replaced.group;
+  file.inode.mode = replaced.mode;
+  file.inode.acl = replaced.acl;
+  PutInode(tx, file.id, file.inode);
+  return OkStatus();
+}
+
 Status ChangeAttributesInTree(Transaction& tx, const EditContext& context, const AttributeChange& change, size_t* visits) {
   std::vector<std::string> left{change.path};
   const std::string skipped = change.except.empty() ? "" : JoinDfsPath(change.path, change.except);
@@ -120,9 +144,12 @@ Status CopyConditions(WireConditions::Reader from, WireConditions::Builder to) {
   return OkStatus();
 }
 
-Status CopyAttributes(WireAttributes::Reader from, WireAttributes::Builder to) {
+Status CopyAttributes(const Core& core, WireAttributes::Reader from, WireAttributes::Builder to) {
+  TUSK_ASSIGN(const uint16_t level, core.peer_levels.CommonLevel(core.replication.addresses(), core.replication.own_address()));
   for (unsigned i = 0; i < from.size(); ++i) {
-    TUSK_ASSIGN(const AttributeChange change, FromWire(from[i]));
+    TUSK_ASSIGN(AttributeChange change, FromWire(from[i]));
+    // A member that skipped this part would end up with another state.
+    if (level < kReplacedPermissionsLevel) change.replaces.clear();
     TUSK_TRY(CheckAttributeChange(change));
     ToWire(change, to[i]);
   }
@@ -158,6 +185,7 @@ Status ChangeAttributes(Transaction& tx, const EditContext& context, WireAttribu
     TUSK_TRY(CheckAttributeChange(change));
     TUSK_TRY(change.scope == AttributeChange::Scope::kItself ? ChangeAttributeOf(tx, context, change.path, change)
                                                              : ChangeAttributesInTree(tx, context, change, &visits));
+    if (!change.replaces.empty()) TUSK_TRY(TakeReplacedPermissions(tx, context, change));
   }
   return OkStatus();
 }

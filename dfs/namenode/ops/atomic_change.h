@@ -17,7 +17,7 @@ using WireAttributes = capnp::List<wire::AttributeChange>;
 // kInvalidArgument.
 Status CheckAtomicChange(const Core& core, size_t conditions, size_t attributes);
 Status CopyConditions(WireConditions::Reader from, WireConditions::Builder to);
-Status CopyAttributes(WireAttributes::Reader from, WireAttributes::Builder to);
+Status CopyAttributes(const Core& core, WireAttributes::Reader from, WireAttributes::Builder to);
 
 // Copies them from a request into its entry.
 template <class Request, class Entry>
@@ -26,7 +26,7 @@ Status FillAtomicChange(const Core& core, Request request, Entry edit) {
   const auto attributes = request.getAttributes();
   TUSK_TRY(CheckAtomicChange(core, conditions.size(), attributes.size()));
   TUSK_TRY(CopyConditions(conditions, edit.initConditions(conditions.size())));
-  return CopyAttributes(attributes, edit.initAttributes(attributes.size()));
+  return CopyAttributes(core, attributes, edit.initAttributes(attributes.size()));
 }
 
 Status CheckConditions(const View& view, const Identity& who, WireConditions::Reader conditions);

@@ -95,16 +95,16 @@ Status DeleteBucket(const Call& call) {
   TUSK_ASSIGN(const Bucket bucket, call.OpenBucket());
   if (call.paths.configured().contains(bucket.name()))
     return Refuse(Error::kAccessDenied, "the bucket is named in s3gateway.buckets, so only the DFS's own clients can remove it");
-  const Status not_empty =
-      Refuse(Error::kBucketNotEmpty, bucket.path() + " still has objects, uploads of other users, or files that are no objects");
+  const Status not_empty = Refuse(Error::kBucketNotEmpty, bucket.path() + " still has objects, or files that are no objects");
   TUSK_ASSIGN(const KeyListing keys, bucket.List({.limit = 1}));
   if (!keys.objects.empty()) return not_empty;
   TUSK_ASSIGN(const FileStatus directory, bucket.Stat());
   if (directory.children > 0 && directory.owner == call.caller.user) {
-    const Uploads uploads(bucket, call.own_files);
-    std::vector<Upload> own_uploads;
-    TUSK_TRY(uploads.ForEach([&](Upload upload) { own_uploads.push_back(std::move(upload)); }));
-    for (const Upload& upload : own_uploads) TUSK_TRY(uploads.Abort(upload));
+    TUSK_ASSIGN(const Bucket managed, WithRightsOverUploads(bucket, call.caller.user, call.own_files));
+    const Uploads uploads(managed, call.own_files);
+    std::vector<Upload> begun;
+    TUSK_TRY(uploads.ForEach([&](Upload upload) { begun.push_back(std::move(upload)); }));
+    for (const Upload& upload : begun) TUSK_TRY(uploads.Abort(upload));
     TUSK_TRY(RemoveExpiredUploads(Bucket(call.own_files, bucket.name(), bucket.path()), 0));
     TUSK_ASSIGN(const VersionedListing rest, bucket.Look(bucket.path(), {.limit = UINT32_MAX}));
     for (const VersionedFile& child : rest.children) TUSK_TRY(bucket.RemoveImpliedTree(child.status.path, true));

@@ -14,6 +14,11 @@ namespace {
 
 constexpr uint64_t kMaxListedUploads = 1000;
 
+Result<Bucket> OpenBucketForUploads(const Call& call) {
+  TUSK_ASSIGN(const Bucket bucket, call.OpenBucket());
+  return WithRightsOverUploads(bucket, call.caller.user, call.own_files);
+}
+
 void AddUploadElements(const Upload& upload, XmlWriter* xml) {
   const std::string& owner = upload.directory.status.owner;
   xml->Text("UploadId", upload.id).User("Initiator", owner).User("Owner", owner).Text("StorageClass", "STANDARD");
@@ -63,7 +68,7 @@ Status CreateMultipartUpload(const Call& call) {
 
 Status ListMultipartUploads(const Call& call) {
   const S3Request& request = call.request;
-  TUSK_ASSIGN(const Bucket bucket, call.OpenBucket());
+  TUSK_ASSIGN(const Bucket bucket, OpenBucketForUploads(call));
   TUSK_ASSIGN(const KeyEncoding encode, KeyEncoding::Of(request));
   TUSK_ASSIGN(const uint64_t limit, LimitedParameter(request, "max-uploads", kMaxListedUploads));
   const ListQuery query{std::string(request.Parameter("prefix")), std::string(request.Parameter("delimiter")),
@@ -95,7 +100,7 @@ Status ListParts(const Call& call) {
   TUSK_ASSIGN(const uint64_t limit, LimitedParameter(request, "max-parts", kMaxListedUploads));
   TUSK_ASSIGN(const uint64_t after,
               request.Parameter("part-number-marker").empty() ? 0 : LimitedParameter(request, "part-number-marker", kMaxParts));
-  TUSK_ASSIGN(const Bucket bucket, call.OpenBucket());
+  TUSK_ASSIGN(const Bucket bucket, OpenBucketForUploads(call));
   const Uploads uploads(bucket, call.own_files);
   TUSK_ASSIGN(const Upload upload, uploads.Find(request));
   TUSK_ASSIGN(const StoredParts parts, uploads.PartsOf(upload));
@@ -132,7 +137,7 @@ Status CompleteMultipartUpload(const Call& call) {
 }
 
 Status AbortMultipartUpload(const Call& call) {
-  TUSK_ASSIGN(const Bucket bucket, call.OpenBucket());
+  TUSK_ASSIGN(const Bucket bucket, OpenBucketForUploads(call));
   const Uploads uploads(bucket, call.own_files);
   TUSK_ASSIGN(const Upload upload, uploads.Find(call.request));
   TUSK_TRY(uploads.Abort(upload));

@@ -16,6 +16,7 @@ namespace tusk::dfs::s3gateway {
 namespace {
 
 constexpr int kMaxRaces = 100;
+constexpr uint16_t kPrivateMode = 0600;
 // A reader asks for later blocks by itself.
 constexpr uint64_t kLocatedBytes = 256 << 20;
 
@@ -38,6 +39,31 @@ Status RemoveEmptyDirectory(FileSystem& files, const VersionedFile& directory) {
   condition.children = 0;
   condition.version = directory.version;
   return ChangeAtomically(files, {.conditions = {condition}, .removals = {directory.status.path}}).status();
+}
+
+void RemoveUnfinishedFile(FileSystem& files, const std::string& path) {
+  const Status removed = files.Delete(path, false, Trash::kSkip).status();
+  if (!removed.ok()) LOG(WARNING) << "cannot remove the unfinished file " << path << ": " << removed;
+}
+
+bool IsCallersFile(const FileSystem& files, const FileStatus& file) { return file.owner == PathName(files.HomeDirectory()); }
+
+// The successor of an object is private while it is written, so that a reader who loses the right meanwhile cannot read it under
+// its hidden name. That is impossible in a directory which gives new files to its own owner, because the writer would be shut out.
+Result<std::unique_ptr<OutputStream>> CreateHiddenFile(FileSystem& files, const std::string& hidden, const std::string& path,
+                                                       const Content& content, bool is_private) {
+  TUSK_ASSIGN(auto out,
+              files.Create(hidden, {.overwrite = true,
+                                    .create_parents = false,
+                                    .block_size = BlockSizeFor(content.length),
+                                    .bytes_follow = true,
+                                    .durable = true,
+                                    .mode = is_private ? std::optional(NewMode{kPrivateMode, kPrivateMode}) : std::nullopt,
+                                    .becomes = path}));
+  if (!is_private || IsCallersFile(files, out->file())) return out;
+  out.reset();
+  RemoveUnfinishedFile(files, hidden);
+  return CreateHiddenFile(files, hidden, path, content, false);
 }
 
 }  // namespace
@@ -72,23 +98,27 @@ void Destination::ImplyParents(AtomicChange* change) const {
 }
 
 Result<Record> WriteObjectFile(FileSystem& files, const std::string& path, const std::vector<PathCondition>& conditions,
-                               const Content& content, const FileStatus* replaced) {
+                               const Content& content, const Destination* place) {
   const std::string hidden = CopyingName(path, SecureRandom64());
-  TUSK_ASSIGN(auto out, files.Create(hidden, {.overwrite = true,
-                                              .create_parents = false,
-                                              .block_size = BlockSizeFor(content.length),
-                                              .bytes_follow = true,
-                                              .durable = true,
-                                              .becomes = path}));
+  const FileStatus* const replaced = place != nullptr && place->exists() ? &place->reached.status : nullptr;
+  TUSK_ASSIGN(auto out, CreateHiddenFile(files, hidden, path, content, replaced != nullptr));
+  const bool is_private = replaced != nullptr && IsCallersFile(files, out->file());
   Result<Record> record = [&]() -> Result<Record> {
-    if (replaced != nullptr) TUSK_TRY(CopyFilePermissions(files, *replaced, out->file()));
+    // This refuses early what could not be stored, and it is all that keeps the permissions until every NameNode is upgraded.
+    if (replaced != nullptr)
+      TUSK_TRY(CopyFilePermissions(files, *replaced, out->file(), is_private ? std::optional(kPrivateMode) : std::nullopt));
     return content.produce([&](std::string_view bytes) { return out->Write(bytes); });
   }();
-  const Status written = record.ok() ? CloseAtomically(*out, conditions, {WriteRecord(hidden, *record)}) : record.status();
+  const auto close = [&] {
+    std::vector<AttributeChange> attributes{WriteRecord(hidden, *record)};
+    if (is_private) attributes.push_back({.kind = AttributeChange::Kind::kChangeMode, .path = hidden, .mode = replaced->mode});
+    if (place != nullptr) attributes.back().replaces = path;
+    return CloseAtomically(*out, conditions, attributes);
+  };
+  const Status written = record.ok() ? close() : record.status();
   if (written.ok()) return record;
   out.reset();
-  const Status removed = files.Delete(hidden, false, Trash::kSkip).status();
-  if (!removed.ok()) LOG(WARNING) << "cannot remove the unfinished file " << hidden << ": " << removed;
+  RemoveUnfinishedFile(files, hidden);
   return written;
 }
 
@@ -184,7 +214,7 @@ Result<Record> Bucket::Put(const std::string& key, const WriteCondition& conditi
     if (!parents.directories.empty()) TUSK_TRY(ChangeAtomically(files_, parents));
     written =
         WriteObjectFile(files_, place.path, condition.is_set() ? std::vector{place.Unchanged()} : std::vector<PathCondition>(),
-                        {produce_once, content.length}, place.exists() ? &place.reached.status : nullptr);
+                        {produce_once, content.length}, &place);
     // Another request has removed the empty directory, or the old object.
     if (!has_begun && written.status().code() == Code::kNotFound) return FailedCondition(parent);
     return IsFailedCondition(written.status()) ? FailedPreconditions() : written.status();

@@ -74,7 +74,7 @@ class Bucket {
   // Refuses a key that a file, a directory or a symlink is in the way of.
   Result<Destination> Locate(const std::string& key) const;
 
-  // The object gets the group, mode and ACL of the one that it replaces.
+  // The object gets the group, mode and ACL that the old one has when it is replaced.
   Result<Record> Put(const std::string& key, const WriteCondition& condition, const Content& content) const;
   // It is no error if there is no such object.
   Status Delete(const std::string& key) const;
@@ -96,9 +96,9 @@ class Bucket {
 };
 
 // Writes a hidden file beside `path`, which takes that path if the conditions hold. kNotFound before `produce` is called: the
-// directory is missing.
+// directory is missing. `place` is that of an object, and null for a part.
 Result<Record> WriteObjectFile(FileSystem& files, const std::string& path, const std::vector<PathCondition>& conditions,
-                               const Content& content, const FileStatus* replaced = nullptr);
+                               const Content& content, const Destination* place = nullptr);
 
 // Returns the condition that this very file or directory still has this record.
 PathCondition HasSameRecord(const VersionedFile& file);

@@ -100,6 +100,17 @@ int64_t StartSecondsOf(const Upload& upload) {
   return start_ms / 1000;
 }
 
+Status Uploads::CheckMayWrite(const std::string& key) const {
+  TUSK_ASSIGN(const std::string path, PathOfKey(bucket_.path(), key));
+  return RepeatAfterRaces([&]() -> Status {
+    TUSK_ASSIGN(const VersionedListing found, bucket_.Look(std::string(PathParent(path))));
+    const FileStatus& reached = found.reached.status;
+    const std::string directory(reached.is_directory ? std::string_view(reached.path) : PathParent(reached.path));
+    const Status allowed = bucket_.files().CheckAccess(directory, kWriteAndPass);
+    return allowed.code() == Code::kNotFound ? FailedCondition(directory) : allowed;
+  });
+}
+
 Result<std::string> Uploads::Create(const std::string& user, const Record& record, int64_t now_ms) const {
   if (record.key.ends_with('/'))
     return Refuse(Error::kInvalidArgument, "a key that ends with a slash is a directory, and can have no parts");
@@ -107,10 +118,8 @@ Result<std::string> Uploads::Create(const std::string& user, const Record& recor
                          text::FixedWidthHex(SecureRandom64(), 16) + text::FixedWidthHex(SecureRandom64(), 16);
   const std::string uploads = UploadsPathOf(own_), path = JoinDfsPath(uploads, id);
   const auto create = [&]() -> Status {
-    TUSK_ASSIGN(const Destination place, bucket_.Locate(record.key));
-    const std::string parent(place.exists() ? PathParent(place.path) : place.reached.status.path);
-    const Status allowed = bucket_.files().CheckAccess(parent, kWriteAndPass);
-    TUSK_TRY(allowed.code() == Code::kNotFound ? FailedCondition(parent) : allowed);
+    TUSK_TRY(bucket_.Locate(record.key));
+    TUSK_TRY(CheckMayWrite(record.key));
     TUSK_ASSIGN(const VersionedListing found, own_.Look(uploads));
     const FileStatus& reached = found.reached.status;
     if (!reached.is_directory) return Refuse(Error::kInvalidRequest, uploads + " is not a directory; remove it");
@@ -159,7 +168,13 @@ Result<StoredParts> Uploads::PartsOf(const Upload& upload) const {
 
 Result<Record> Uploads::PutPart(const Upload& upload, uint64_t number, const ProduceContent& produce) const {
   const std::string path = JoinDfsPath(upload.directory.status.path, std::to_string(number));
-  Result<Record> part = WriteObjectFile(bucket_.files(), path, {HasSameRecord(upload.directory)}, {produce});
+  TUSK_TRY(CheckMayWrite(upload.record.key));
+  const ProduceContent produce_and_check = [&](const TakeBytes& take) -> Result<Record> {
+    TUSK_ASSIGN(Record record, produce(take));
+    TUSK_TRY(CheckMayWrite(upload.record.key));
+    return record;
+  };
+  Result<Record> part = WriteObjectFile(bucket_.files(), path, {HasSameRecord(upload.directory)}, {produce_and_check});
   if (IsFailedCondition(part.status()) || part.status().code() == Code::kNotFound) return NoSuchUpload();
   return part;
 }
@@ -183,6 +198,7 @@ Result<Record> Uploads::CompleteOnce(const S3Request& request, const std::vector
   if (place.exists()) {
     const Status copied = CopyFilePermissions(bucket_.files(), place.reached.status, stored.at(listed[0].number).status);
     TUSK_TRY(copied.code() == Code::kNotFound ? FailedCondition(place.path) : copied);
+    change.attributes.front().replaces = place.path;
     change.removals.push_back(place.path);
   }
   change.renames.push_back({.from = change.joined[0], .to = place.path, .inherits = !place.exists()});
@@ -215,6 +231,15 @@ Status Uploads::Abort(const Upload& upload) const {
   TUSK_TRY(IsFailedCondition(ended) ? NoSuchUpload() : ended);
   RemoveEndedUploadOrLog(own_, upload.directory.status.path);
   return OkStatus();
+}
+
+Result<Bucket> WithRightsOverUploads(const Bucket& bucket, const std::string& user, FileSystem& own_files) {
+  TUSK_ASSIGN(const FileStatus directory, bucket.Stat());
+  if (directory.owner != user) return bucket;
+  // A gateway that is no superuser has made no uploads, and may not be able to enter the bucket.
+  TUSK_ASSIGN(const VersionedListing uploads, bucket.Look(UploadsPathOf(bucket)));
+  if (uploads.reached.status.path != UploadsPathOf(bucket)) return bucket;
+  return Bucket(own_files, bucket.name(), bucket.path());
 }
 
 Result<size_t> RemoveExpiredUploads(const Bucket& own, int64_t changed_before_ms) {

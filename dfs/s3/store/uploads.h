@@ -39,17 +39,23 @@ class Uploads {
   // Visits the uploads in progress that the user may use.
   Status ForEach(const std::function<void(Upload upload)>& visit) const;
   Result<StoredParts> PartsOf(const Upload& upload) const;
+  // The user must have the right to write the key when the part begins, and when it ends.
   Result<Record> PutPart(const Upload& upload, uint64_t number, const ProduceContent& produce) const;
   // Also succeeds if the same parts have been completed before.
   Result<Record> Complete(const S3Request& request, const std::vector<ListedPart>& listed) const;
   Status Abort(const Upload& upload) const;
 
  private:
+  Status CheckMayWrite(const std::string& key) const;
   Result<Record> CompleteOnce(const S3Request& request, const std::vector<ListedPart>& listed, Upload* upload) const;
 
   const Bucket& bucket_;
   const Bucket own_;
 };
+
+// Returns the bucket with the rights with which the user may list and abort uploads: the gateway's if the user owns the bucket, and
+// otherwise the user's own.
+Result<Bucket> WithRightsOverUploads(const Bucket& bucket, const std::string& user, FileSystem& own_files);
 
 // Aborts the uploads that have got no part since that time, and removes what ended ones have left. Returns how many it has removed.
 Result<size_t> RemoveExpiredUploads(const Bucket& own, int64_t changed_before_ms);

@@ -1,6 +1,10 @@
 // -appendToFile: local bytes to the end of a file.
+#include <algorithm>
+
 #include "common/base/random.h"
 #include "common/base/try.h"
+#include "dfs/protocol/directory_owner.h"
+#include "dfs/protocol/path.h"
 #include "dfs/shell/local_file.h"
 #include "dfs/shell/verb.h"
 
@@ -22,11 +26,18 @@ Status AppendAll(FileSystem& fs, std::span<const std::string> sources, const std
 // On blocks of their own: a file beside it becomes the end of this one.
 Status AppendBlocks(FileSystem& fs, std::span<const std::string> sources, const FileStatus& file) {
   const std::string beside = CopyingName(file.path, SecureRandom64());
-  TUSK_TRY(WriteFileAtomically(
-      fs, beside,
-      {.create = {.create_parents = false, .block_size = file.block_size, .replication = file.replication, .becomes = beside},
-       .direct = true},
-      [&](const Sink& sink) { return ReadAll(sources, sink); }));
+  // It is private, since the file may be. In a directory that gives new files to its owner, that would shut the writer out.
+  TUSK_ASSIGN(const AclStatus directory, fs.GetAcl(std::string(PathParent(file.path))));
+  const bool is_given_away = std::ranges::count(directory.entries, kDirectoryOwnerName, &AclEntry::name) > 0;
+  const std::optional<NewMode> mode = is_given_away ? std::nullopt : std::optional(NewMode{0600, 0600});
+  TUSK_TRY(WriteFileAtomically(fs, beside,
+                               {.create = {.create_parents = false,
+                                           .block_size = file.block_size,
+                                           .replication = file.replication,
+                                           .mode = mode,
+                                           .becomes = beside},
+                                .direct = true},
+                               [&](const Sink& sink) { return ReadAll(sources, sink); }));
   TUSK_ASSIGN(const FileStatus added, fs.Stat(beside));
   const Status joined = added.length == 0 ? OkStatus() : fs.Concat(file.path, {beside});
   if (joined.ok() && added.length > 0) return joined;
