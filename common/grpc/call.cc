@@ -153,7 +153,7 @@ Task<Status> GrpcCall::Decompress(std::string* message) {
     if (max_bytes <= kMaxBytesOnLoop) {
       decoded = decode();
     } else {
-      decoded = co_await link().resources.RunBlocking(decode);
+      decoded = co_await link().resources.RunBlocking(user_, decode);
     }
     if (decoded.ok()) break;
   }
@@ -202,7 +202,7 @@ Task<Status> GrpcCall::ReadRequest(google::protobuf::MessageLite* request) {
     return request->ParseFromString(bytes) ? OkStatus() : Internal("the request is no " + request->GetTypeName());
   };
   if (bytes.size() <= kMaxBytesOnLoop) co_return parse();
-  co_return co_await link().resources.RunBlocking(parse);
+  co_return co_await link().resources.RunBlocking(user_, parse);
 }
 
 bool GrpcCall::BeginMessage(size_t length) {

@@ -35,6 +35,9 @@ class GrpcCall {
   bool IsCancelled() const;
   const Link& link() const;
   ReadQueue& reads();
+  // Whose share of the server's threads the call uses. The server's handler sets it.
+  const std::string& user() const { return user_; }
+  void set_user(std::string user) { user_ = std::move(user); }
 
   // Returns false after the last request. Errors: kDeadlineExceeded if none has begun within `patience`, after which the call
   // can go on. kUnavailable: the server stops.
@@ -72,6 +75,7 @@ class GrpcCall {
   const int32_t stream_;
   // Names and values in turn.
   ByteWriter headers_;
+  std::string user_;
   TimePoint deadline_ = TimePoint::max(), last_sent_;
   std::atomic<bool> is_cancelled_ = false;
   Wakeup changed_;

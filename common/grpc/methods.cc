@@ -30,7 +30,7 @@ Task<grpc::Status> GrpcMethods::RunOnThread(GrpcCall* call, const Message* reque
     return OkStatus();
   };
   Status ran = co_await call->ReadRequest(request.get());
-  if (ran.ok()) ran = co_await call->link().resources.RunBlocking(job);
+  if (ran.ok()) ran = co_await call->link().resources.RunBlocking(call->user(), job);
   if (!ran.ok()) co_return ToGrpc(ran);
   if (outcome.ok()) call->Send(*reply);
   co_return outcome;

@@ -73,7 +73,7 @@ class HttpServer {
   struct Options {
     std::string name = "http";
     size_t threads = 2;
-    size_t stream_threads = 16;  // exchanges at a time; more wait
+    size_t stream_threads = 16;  // exchanges of one user at a time; more wait
     size_t max_body_bytes = 1 << 20;
     size_t max_connections = 64;
     std::chrono::milliseconds idle_timeout{30'000};
@@ -82,6 +82,12 @@ class HttpServer {
     // Requests carry signatures, which the handlers check. So the server asks for no login, sends nobody to HTTPS, and joins
     // repeated headers without a space, as signatures do.
     bool has_signed_requests = false;
+    // The handlers demand a proof of their own, so every peer may ask them (common/net/admission.h).
+    bool has_own_login = false;
+    // Further names by which browsers may reach this server, and the setting that has them (origin.h).
+    std::string host_names = {}, host_names_setting = {};
+    // The answer to a request that the server itself refuses with 403, for protocols that have a form for errors.
+    std::function<Response(const Request&, const Status& why)> refusal = {};
   };
   using Handler = std::function<Response(const Request&)>;
   using StreamHandler = std::function<void(Exchange&)>;
@@ -92,6 +98,9 @@ class HttpServer {
   // answers HEAD too. Of equal ones the last that was added.
   void Route(std::string method, std::string path_prefix, Handler handler);
   void Stream(std::string method, std::string path_prefix, StreamHandler handler);
+  // Users share the stream threads and the connections as in common/runtime/fair_share.h. `user_of` names the user of a request
+  // without Request::user, and must not block. `busy` answers a request beyond its user's connections, instead of a plain 503.
+  void ShareAmongUsers(std::function<std::string(const Request&)> user_of, Handler busy = {});
   Status Start(const net::Endpoint& local);
   uint16_t port() const;  // the real one, where Start was given 0
   // Closes the port and idle connections at once; waits for running handlers, and up to 2 s for their answers to leave. Once.

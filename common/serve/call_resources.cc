@@ -58,15 +58,16 @@ void CallResources::Spawn(asio::io_context& loop, Task<void> task) {
   });
 }
 
-Task<Status> CallResources::RunBlocking(std::function<Status()> job) {
+Task<Status> CallResources::RunBlocking(std::string user, std::function<Status()> job) {
+  const std::optional<SharedPlaces::Place> place = jobs_.TryTake(std::move(user));
   Status result;
   const auto start = [&](const std::function<void()>& resume) {
     const auto run = [&job, &result, resume] {
       result = job();
       resume();
     };
-    if (StartJob(run)) return;
-    result = ResourceExhausted("the server has no thread left for a call that must wait; try again later");
+    if (place && StartJob(run)) return;
+    result = ResourceExhausted("the server has no thread left for this user's calls that must wait; try again later");
     resume();
   };
   co_await AwaitCallback(start);

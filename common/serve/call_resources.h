@@ -11,6 +11,7 @@
 #include <mutex>
 
 #include "common/base/status.h"
+#include "common/runtime/fair_share.h"
 #include "common/runtime/task.h"
 #include "common/serve/memory_budget.h"
 
@@ -31,12 +32,14 @@ Status NoRoomForReply();
 
 class CallResources {
  public:
-  CallResources(size_t max_bytes, size_t max_threads) : memory_(max_bytes), max_threads_(max_threads) {}
+  CallResources(size_t max_bytes, size_t max_threads)
+      : memory_(max_bytes), jobs_(max_threads), max_threads_(FairShare::CapacityOf(max_threads)) {}
   ~CallResources();
 
   // A job never waits for a thread, because it may be the answer that the other threads wait for. Threads are created as needed,
-  // and end when they are idle. Errors: kResourceExhausted if the job has not run.
-  Task<Status> RunBlocking(std::function<Status()> job);
+  // and end when they are idle. Users share them as in fair_share.h; the server's own jobs have the empty name.
+  // Errors: kResourceExhausted if the job has not run.
+  Task<Status> RunBlocking(std::string user, std::function<Status()> job);
   void Spawn(asio::io_context& loop, Task<void> task);
   size_t running_tasks() const { return tasks_; }
   MemoryBudget& memory() { return memory_; }
@@ -51,6 +54,7 @@ class CallResources {
   void RunJobs(std::function<void()> job);
 
   MemoryBudget memory_;
+  SharedPlaces jobs_;
   const size_t max_threads_;
   std::atomic<size_t> tasks_ = 0;
   std::mutex mutex_;

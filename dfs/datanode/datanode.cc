@@ -160,9 +160,13 @@ struct DataNode::Impl {
     context.emplace(PipelineContext{*store, counts, buffers, sockets, self.id, config.Get(kDataTimeout), config.Get(kPeerSilence),
                                     net::SocketOptions{}, keys, pacer, latencies, signs,
                                     static_cast<uint32_t>(config.Get(kChunkBytes)), &*stripes});
-    data_server =
-        std::make_unique<net::DataServer>(net::DataServer::Options{.name = "dn-data", .max_connections = 4096, .socket = {}},
-                                          [this](net::Socket& socket) { ServeDataPort(*context, socket); });
+    data_connections.emplace(static_cast<size_t>(config.Get(kDataNodeConnections)));
+    data_server = std::make_unique<net::DataServer>(
+        net::DataServer::Options{.name = "dn-data", .max_connections = data_connections->max_sockets(), .socket = {}},
+        [this](net::Socket& socket) {
+          net::ConnectionShare::Connection connection(*data_connections, socket);
+          ServeDataPort(*context, socket, &connection);
+        });
     TUSK_TRY(data_server->Start({self.host, static_cast<uint16_t>(config.Get(kDataNodePort))}));
     self.data_port = data_server->port();
     StartLocalServer();
@@ -273,6 +277,7 @@ struct DataNode::Impl {
   std::unique_ptr<FolderCare> care;
   std::optional<StripePeers> stripes;
   std::optional<PipelineContext> context;
+  std::optional<net::ConnectionShare> data_connections;
   std::unique_ptr<net::DataServer> data_server;
   // The socket would keep a failed disk from being unmounted, so it goes and returns with its folder.
   std::mutex local_mutex;

@@ -21,7 +21,10 @@ inline constexpr config::Setting<std::string> kS3GatewayBuckets{
 inline constexpr config::Setting<std::string> kS3GatewayDomains{
     "s3gateway.domains", "localhost", "A request to the host BUCKET.DOMAIN is for that bucket. Several domains take commas."};
 inline constexpr config::Setting<int64_t> kS3GatewayRequests{
-    "s3gateway.max_requests", 128, "How many requests are served at a time; more wait. An upload takes up to 6 MiB.", 1, 4096};
+    "s3gateway.max_requests", 128,
+    "How many requests are served at a time for one user; more wait. Other users then share a reserve of a quarter. An upload "
+    "takes up to 6 MiB.",
+    1, 4096};
 inline constexpr config::Setting<config::Millis> kS3GatewayUploadExpiry{
     "s3gateway.upload_expiry", config::Millis(7 * 24 * 3'600'000), "A multipart upload that gets no part for so long is aborted.",
     1000};

@@ -125,8 +125,14 @@ inline constexpr auto kTrashInterval =
 inline constexpr auto kTrashCheckpointInterval = Live(Setting<Millis>{
     "dfs.trash_checkpoint_interval", Millis(0),
     "How often recently deleted files become a checkpoint of the trash, which expires as a whole; 0: dfs.trash_interval."});
-inline constexpr Setting<int64_t> kWebHdfsRequests{"dfs.webhdfs_requests", 64,
-                                                   "Requests of WebHDFS that are served at a time; more wait.", 1, 1024};
+inline constexpr Setting<int64_t> kDataNodeConnections{
+    "dfs.datanode_connections", 5000,
+    "Connections that one user can have to a DataNode; more are refused. Other users then share a reserve of a quarter.", 1,
+    100'000};
+inline constexpr Setting<int64_t> kWebHdfsRequests{
+    "dfs.webhdfs_requests", 64,
+    "Requests of WebHDFS that are served at a time for one user; more wait. Other users then share a reserve of a quarter.", 1,
+    1024};
 inline constexpr Setting<std::string> kHttpNames{
     "dfs.http_names", "",
     "Names with a dot by which browsers reach the NameNode's pages, besides those of its machine: \"files.example.com,...\"."};
@@ -227,6 +233,7 @@ inline constexpr const SettingInfo* kDfsSettings[] = {&kNameNodeAddress,
                                                       &kListLimit,
                                                       &kTrashInterval,
                                                       &kWebHdfsRequests,
+                                                      &kDataNodeConnections,
                                                       &kHttpNames,
                                                       &kTrashCheckpointInterval,
                                                       &kLogSegmentBytes,

@@ -55,6 +55,27 @@ Status Run(Operation operation, const Call& call) {
   return Internal("unreachable");
 }
 
+std::string NewRequestId() { return text::FixedWidthHex(SecureRandom64(), 16); }
+
+http::Response ErrorDocument(const http::Request& request, const Status& status, const std::string& request_id) {
+  const ErrorCode error = ErrorCodeOf(status);
+  XmlWriter xml("Error");
+  xml.Text("Code", error.name).Text("Message", status.message()).Text("Resource", http::PercentEncode(request.path, "/"));
+  xml.Text("RequestId", request_id);
+  http::Response response = xml.Finish(error.http_status);
+  response.headers["x-amz-request-id"] = request_id;
+  return response;
+}
+
+// The signature is not checked here, because a request with a wrong one is refused as soon as it has a thread.
+std::string ClaimedUser(const http::Request& request, const std::vector<std::string>& domains) {
+  const Result<S3Request> parsed = ParseRequest(request, domains);
+  if (!parsed.ok()) return "";
+  const std::string key = ClaimedAccessKey(*parsed);
+  const std::optional<net::Identity> token = security::ParseS3AccessKey(key);
+  return token ? token->user : key;
+}
+
 // Counts the bytes of both bodies, and knows how far the exchange has come.
 class CountedExchange final : public http::Exchange {
  public:
@@ -124,6 +145,13 @@ Gateway::Gateway(Options options, observe::Metrics& metrics)
 void Gateway::AddRoutes(http::HttpServer& server) {
   for (const char* method : {"GET", "PUT", "POST", "DELETE", "OPTIONS"})
     server.Stream(method, "/", [this](http::Exchange& exchange) { Serve(exchange); });
+  server.ShareAmongUsers([this](const http::Request& request) { return ClaimedUser(request, options_.domains); },
+                         [this](const http::Request& request) {
+                           const Status busy =
+                               Refuse(Error::kSlowDown, "you have too many requests under way; send fewer at a time");
+                           CountError(ErrorCodeOf(busy).name);
+                           return ErrorDocument(request, busy, NewRequestId());
+                         });
 }
 
 std::string Gateway::StatusJson() const {
@@ -184,6 +212,11 @@ Status Gateway::Answer(http::Exchange& exchange, std::string* call_name) {
   return Run(route.operation, {exchange, request, *caller, options_.paths, *files, *options_.own_files});
 }
 
+void Gateway::CountError(std::string_view code) {
+  metrics_.Counter("tusk_s3gateway_errors_total", "Requests that have failed, by S3's error code.", {{"code", std::string(code)}})
+      .Increment();
+}
+
 void Gateway::Serve(http::Exchange& exchange) {
   const auto begin = std::chrono::steady_clock::now();
   CountedExchange counted(exchange, received_bytes_, sent_bytes_);
@@ -201,11 +234,8 @@ void Gateway::Serve(http::Exchange& exchange) {
   if (status.ok() || counted.has_client_gone()) return;
   const ErrorCode error = ErrorCodeOf(status);
   const http::Request& request = exchange.request();
-  const std::string request_id = text::FixedWidthHex(SecureRandom64(), 16);
-  metrics_
-      .Counter("tusk_s3gateway_errors_total", "Requests that have failed, by S3's error code.",
-               {{"code", std::string(error.name)}})
-      .Increment();
+  const std::string request_id = NewRequestId();
+  CountError(error.name);
   if (error.http_status >= 500 && error.http_status != 501) {
     server_errors_.Increment();
     // The query is left out, because it may have a signature.
@@ -214,12 +244,7 @@ void Gateway::Serve(http::Exchange& exchange) {
   // An answer that is shorter than its length ends the connection.
   if (counted.has_answered()) return;
   if (!call_name.empty()) counted.DiscardBody();
-  XmlWriter xml("Error");
-  xml.Text("Code", error.name).Text("Message", status.message()).Text("Resource", http::PercentEncode(request.path, "/"));
-  xml.Text("RequestId", request_id);
-  http::Response response = xml.Finish(error.http_status);
-  response.headers["x-amz-request-id"] = request_id;
-  static_cast<void>(counted.Answer(std::move(response)));
+  static_cast<void>(counted.Answer(ErrorDocument(request, status, request_id)));
 }
 
 }  // namespace tusk::dfs::s3gateway

@@ -37,6 +37,7 @@ class Gateway {
 
  private:
   void Serve(http::Exchange& exchange);
+  void CountError(std::string_view code);
   // Sets `call_name` as soon as it is known.
   Status Answer(http::Exchange& exchange, std::string* call_name);
   Result<Account> FindAccount(const std::string& access_key) const;

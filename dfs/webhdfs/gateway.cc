@@ -85,6 +85,17 @@ void Gateway::AddRoutes(http::HttpServer& server) {
   for (const char* method : {"GET", "PUT", "POST", "DELETE"}) {
     server.Stream(method, std::string(kPrefix), [this](http::Exchange& exchange) { Serve(exchange); });
   }
+  server.ShareAmongUsers(
+      [this](const http::Request& request) {
+        const Result<std::string> user = Parameters(request.query).User(options_.default_user);
+        return user.ok() && request.path.starts_with(kPrefix) ? *user : std::string();
+      },
+      [](const http::Request&) {
+        // Hadoop's client goes by the exception, and others by the status.
+        http::Response busy = ErrorResponse(Unavailable("you have too many requests under way; send fewer at a time"));
+        busy.status = 503;
+        return busy;
+      });
 }
 
 Status Gateway::RunTransfer(const std::function<Status()>& transfer) {

@@ -9,8 +9,9 @@ inline constexpr config::Setting<std::string> kIngestAddress{
     "ingest.address", "127.0.0.1:9060", "Where tusk ingest takes calls of BigQuery's Storage Write API. Clients take a list."};
 inline constexpr config::Setting<std::string> kIngestHttpAddress{"ingest.http_address", "127.0.0.1:9061",
                                                                  "Where tusk ingest serves its pages."};
-inline constexpr config::Setting<int64_t> kIngestConnections{"ingest.max_connections", 10'000, "AppendRows calls at a time.", 1,
-                                                             1'000'000};
+inline constexpr config::Setting<int64_t> kIngestConnections{
+    "ingest.max_connections", 10'000,
+    "AppendRows calls that one user can have at a time. Other users then share a reserve of a quarter.", 1, 1'000'000};
 inline constexpr config::Setting<config::Millis> kIngestIdleTimeout{
     "ingest.idle_timeout", config::Millis(600'000), "How long an AppendRows call may neither send rows nor read answers.", 100};
 inline constexpr config::Setting<int64_t> kIngestStreams{

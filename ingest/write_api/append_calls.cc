@@ -153,11 +153,13 @@ class AppendCalls::Call {
 
 Task<grpc::Status> AppendCalls::Serve(serve::GrpcCall* call) {
   auto user = service_.UserOf(*call);
-  if (metrics_.connections.Value() >= static_cast<double>(max_calls_))
-    user = Refusal{Refusal::Kind::kResourceExhausted,
-                   "The server has as many connections as ingest.max_connections allows; let one serve several tables.",
-                   {},
-                   std::chrono::seconds(1)};
+  const std::optional<SharedPlaces::Place> place = places_.TryTake(call->user());
+  if (!place)
+    user = Refusal{
+        Refusal::Kind::kResourceExhausted,
+        "The server has as many connections as ingest.max_connections allows for this user; let one serve several tables.",
+        {},
+        std::chrono::seconds(1)};
   if (const auto* refusal = std::get_if<Refusal>(&user)) {
     metrics_.Refused(refusal->kind);
     co_return ToGrpc(*refusal, "");

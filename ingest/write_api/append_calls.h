@@ -6,6 +6,7 @@
 
 #include <thread>
 
+#include "common/runtime/fair_share.h"
 #include "common/runtime/worker_pool.h"
 #include "ingest/write_api/service.h"
 
@@ -14,7 +15,7 @@ namespace tusk::sql::ingest {
 class AppendCalls {
  public:
   AppendCalls(Service& service, Tables& tables, IngestMetrics& metrics, size_t max_calls, std::chrono::milliseconds idle_timeout)
-      : service_(service), tables_(tables), metrics_(metrics), max_calls_(max_calls), idle_timeout_(idle_timeout) {}
+      : service_(service), tables_(tables), metrics_(metrics), places_(max_calls), idle_timeout_(idle_timeout) {}
 
   Task<grpc::Status> Serve(serve::GrpcCall* call);
 
@@ -24,7 +25,7 @@ class AppendCalls {
   Service& service_;
   Tables& tables_;
   IngestMetrics& metrics_;
-  const size_t max_calls_;
+  SharedPlaces places_;
   const std::chrono::milliseconds idle_timeout_;
   WorkerPool packing_pool_{
       {.name = "pack", .threads = std::max(2U, std::thread::hardware_concurrency()), .queue_limit = 1 << 20}};

@@ -74,7 +74,11 @@ class RunningServer final : public Server {
     TUSK_ASSIGN(const net::Endpoint pages, net::ParseEndpoint(config_.Get(kIngestHttpAddress)));
     service_.AddTo(methods_);
     methods_.Add(kMethodPrefix + "AppendRows", [this](serve::GrpcCall* call) { return calls_.Serve(call); });
-    options_.handler = [this](serve::GrpcCall* call) { return methods_.Run(call); };
+    options_.handler = [this](serve::GrpcCall* call) {
+      auto user = service_.UserOf(*call);
+      if (auto* const name = std::get_if<std::string>(&user)) call->set_user(std::move(*name));
+      return methods_.Run(call);
+    };
     options_.max_request_bytes = 2 * kMaxRequestBytes;  // so that one that is too large hears how large it may be
     options_.max_calls_per_connection += static_cast<uint32_t>(config_.Get(kIngestConnections));
     options_.stall_timeout = config_.Get(kIngestIdleTimeout);

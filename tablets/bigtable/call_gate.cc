@@ -69,12 +69,16 @@ Result<Bearer> VerifyBearer(std::string_view authorization, int64_t now_s) {
 
 }  // namespace
 
-grpc::Status PassGate(const serve::GrpcCall& call) {
-  if (net::WireSecurity::InUse() == nullptr) return grpc::Status::OK;
+grpc::Status PassGate(serve::GrpcCall& call) {
+  if (net::WireSecurity::InUse() == nullptr) {
+    if (Result<Caller> caller = CallerOf(call); caller.ok()) call.set_user(std::move(caller->user));
+    return grpc::Status::OK;
+  }
   const Result<Bearer> bearer = VerifyBearer(call.Header(security::kAuthorizationHeader), net::SecondsNow());
   if (!bearer.ok()) {
     return {bearer.status().code() == Code::kUnavailable ? grpc::UNAVAILABLE : grpc::UNAUTHENTICATED, bearer.status().message()};
   }
+  call.set_user(bearer->user);
   const std::string_view method = call.method();
   if (bearer->has_secret || std::ranges::find(kMethodsForUsers, method) != std::end(kMethodsForUsers)) return grpc::Status::OK;
   // Google's clients take UNIMPLEMENTED as a sign to do without a feature.

@@ -16,7 +16,8 @@ namespace tusk::tablets {
 // Returns null unless the cluster is secured.
 Result<std::shared_ptr<const net::TlsContext>> ServerTlsOf(const config::Config& config);
 
-grpc::Status PassGate(const serve::GrpcCall& call);
+// Also sets the call's user.
+grpc::Status PassGate(serve::GrpcCall& call);
 
 // kPermissionDenied: the call's token has been revoked since the call began.
 Result<Caller> CallerOf(const serve::GrpcCall& call);

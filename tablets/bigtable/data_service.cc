@@ -103,7 +103,7 @@ Task<Result<std::shared_ptr<const Table>>> DataService::TableOf(serve::GrpcCall*
     return OkStatus();
   };
   if (table == nullptr) {
-    TUSK_CO_TRY(co_await router_.RunBlocking(ask_catalog));
+    TUSK_CO_TRY(co_await router_.RunBlocking(call->user(), ask_catalog));
   }
   TUSK_CO_TRY(CheckPermission(caller, table->record(), permission));
   co_return table;
@@ -114,7 +114,8 @@ Task<Result<wire::ChangeResult>> DataService::ChangeRow(serve::GrpcCall* call, s
   TUSK_CO_ASSIGN(const auto table, co_await TableOf(call, table_name, Permission::kWrite));
   std::vector<wire::RowChange> changes(1);
   changes[0].Swap(change);
-  std::vector<wire::ChangeResult> results = co_await router_.Change(table.get(), std::move(changes), WhenCancelled(call));
+  std::vector<wire::ChangeResult> results =
+      co_await router_.Change(call->user(), table.get(), std::move(changes), WhenCancelled(call));
   TUSK_CO_TRY(ToStatus(results[0].failure()));
   co_return std::move(results[0]);
 }
@@ -125,7 +126,7 @@ Task<Result<std::vector<TabletSize>>> DataService::Measure(serve::GrpcCall* call
     TUSK_ASSIGN(tablets, router_.blocking().Measure(*table, WhenCancelled(call)));
     return OkStatus();
   };
-  TUSK_CO_TRY(co_await router_.RunBlocking(measure));
+  TUSK_CO_TRY(co_await router_.RunBlocking(call->user(), measure));
   co_return tablets;
 }
 
@@ -148,7 +149,7 @@ Task<Status> DataService::ReadRows(serve::GrpcCall* call, bt::ReadRowsRequest* r
     if (!is_of_one_row) {
       TUSK_CO_TRY(co_await serve::AwaitMemory(&page_bytes, kUsualPageBytes));
     }
-    TUSK_CO_ASSIGN(const wire::RowPage page, co_await router_.ReadPage(table.get(), &scan, WhenCancelled(call)));
+    TUSK_CO_ASSIGN(const wire::RowPage page, co_await router_.ReadPage(call->user(), table.get(), &scan, WhenCancelled(call)));
     turn.set_reply_bytes(page.rows().size());
     TUSK_CO_TRY(SendPage(page, call));
   }
@@ -188,7 +189,8 @@ Task<Status> DataService::MutateRows(serve::GrpcCall* call, bt::MutateRowsReques
     TUSK_CO_ASSIGN(changes.emplace_back(), TakeRowChange(entry));
   }
   if (changes.empty()) co_return InvalidArgument("the request has no entry; give at least one");
-  const std::vector<wire::ChangeResult> results = co_await router_.Change(table.get(), std::move(changes), WhenCancelled(call));
+  const std::vector<wire::ChangeResult> results =
+      co_await router_.Change(call->user(), table.get(), std::move(changes), WhenCancelled(call));
   SendResults(results, call);
   co_return OkStatus();
 }
@@ -234,7 +236,7 @@ Task<Status> DataService::GenerateInitialChangeStreamPartitions(serve::GrpcCall*
 }
 
 Task<Status> DataService::ReadChangeStream(serve::GrpcCall* call, bt::ReadChangeStreamRequest* request) {
-  return router_.RunBlocking([&router = router_.blocking(), call, request] {
+  return router_.RunBlocking(call->user(), [&router = router_.blocking(), call, request] {
     const auto find_table = [&] { return AuthorizeTable(router, *call, request->table_name(), Permission::kRead); };
     const auto send = [&](const bt::ReadChangeStreamResponse& reply) { return call->SendBlocking(reply); };
     return RunChangeFeed(router, *request, {find_table, send, WhenCancelled(call)});

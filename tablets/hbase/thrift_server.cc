@@ -16,8 +16,7 @@ namespace tusk::tablets::hbase {
 namespace {
 
 constexpr uint16_t kDefaultThriftPort = 9090;
-// The spare connections are accepted only to tell their clients that there is no room.
-constexpr size_t kMaxConnections = 1000, kSpareConnections = 24;
+constexpr size_t kMaxConnections = 1000;
 // This is how long a client may pause within a message, or not read its reply.
 constexpr std::chrono::seconds kMessagePatience{60};
 
@@ -27,8 +26,9 @@ ThriftServer::ThriftServer(Router& router, TableAdmin& tables, serve::MemoryBudg
     : router_(router),
       tables_(tables),
       memory_(memory),
-      connections_({"thrift", kMaxConnections + kSpareConnections, {.foreign = true}}, [this](net::Socket& socket) {
-        const Status ended = Serve(socket, connections_.connections() <= kMaxConnections);
+      share_(kMaxConnections),
+      connections_({"thrift", share_.max_sockets(), {.foreign = true}}, [this](net::Socket& socket) {
+        const Status ended = Serve(socket);
         if (ended.code() == Code::kUnavailable) return;
         LOG_EVERY_N(WARNING, 100) << "closed the Thrift connection of " << socket.PeerName() << ": " << ended;
       }) {}
@@ -67,11 +67,15 @@ Status ThriftServer::AwaitMemory(serve::Reservation& reservation, size_t bytes) 
   return OkStatus();
 }
 
-Status ThriftServer::Serve(net::Socket& socket, bool has_room) {
+Status ThriftServer::Serve(net::Socket& socket) {
   EnableKeepAlive(socket);
   TUSK_TRY(socket.SetTimeout(kMessagePatience));
   const std::string peer = socket.PeerName();
-  const auto account = memory_.OpenAccount(peer.substr(0, peer.rfind(':')));
+  const std::string address = peer.substr(0, peer.rfind(':'));
+  net::ConnectionShare::Connection connection(share_, socket);
+  // The protocol has no users, so each client address has a share.
+  const bool has_room = connection.Claim(address);
+  const auto account = memory_.OpenAccount(address);
   serve::Reservation scanner_bytes(account, serve::Reservation::Use::kStaging);
   serve::Reservation reply_bytes(account, serve::Reservation::Use::kReply);
   Session session{router_, tables_, [&] { return is_stopping_ || HasEvent(socket, POLLRDHUP, 0); },

@@ -6,6 +6,7 @@
 #include <atomic>
 
 #include "common/config/config.h"
+#include "common/net/connection_share.h"
 #include "common/net/data_server.h"
 #include "common/serve/memory_budget.h"
 #include "tablets/server/router.h"
@@ -24,13 +25,14 @@ class ThriftServer {
   void Stop();
 
  private:
-  Status Serve(net::Socket& socket, bool has_room);
+  Status Serve(net::Socket& socket);
   Status AwaitMemory(serve::Reservation& reservation, size_t bytes) const;
 
   Router& router_;
   TableAdmin& tables_;
   serve::MemoryBudget& memory_;
   std::atomic<bool> is_stopping_ = false;
+  net::ConnectionShare share_;
   net::DataServer connections_;
 };
 

@@ -50,7 +50,7 @@ Task<Status> LoopRouter::ExecuteHere(LocalRequest* local) {
   const auto execute = [this, local] {
     return local->request.has_read() ? Read(*local) : open_.Execute(local->request, &local->reply);
   };
-  local->status = co_await RunBlocking(execute);
+  local->status = co_await RunBlocking(local->user, execute);
   co_return local->status;
 }
 
@@ -88,14 +88,14 @@ Task<void> LoopRouter::ChangeHere(std::span<LocalRequest> requests) {
     ForEachTabletInParallel(blocking.size(), [&](size_t i) { finish(blocking[i]); });
     return OkStatus();
   };
-  const Status ran = co_await RunBlocking(finish_rest);
+  const Status ran = co_await RunBlocking(requests.front().user, finish_rest);
   if (ran.ok()) co_return;
   for (const size_t i : blocking)
     changes[i].local->status =
         changes[i].outcome ? Unavailable("this write may or may not have taken effect: " + ran.message()) : ran;
 }
 
-Task<Result<wire::RowPage>> LoopRouter::ReadPage(const Table* table, Scan* scan, IsCancelled is_cancelled) {
+Task<Result<wire::RowPage>> LoopRouter::ReadPage(std::string user, const Table* table, Scan* scan, IsCancelled is_cancelled) {
   const auto tablet = context_.follower.view()->Locate(table->id(), scan->cursor.next(), scan->reversed);
   if (tablet != nullptr && tablet->record.owner() == context_.id()) {
     LocalRequest local;
@@ -111,7 +111,7 @@ Task<Result<wire::RowPage>> LoopRouter::ReadPage(const Table* table, Scan* scan,
     TUSK_ASSIGN(page, router_.ReadPage(*table, scan, is_cancelled));
     return OkStatus();
   };
-  TUSK_CO_TRY(co_await RunBlocking(read));
+  TUSK_CO_TRY(co_await RunBlocking(user, read));
   co_return std::move(page);
 }
 
@@ -135,8 +135,8 @@ std::vector<std::vector<size_t>> LoopRouter::GroupIfAllLocal(const Table& table,
   return groups;
 }
 
-Task<std::vector<wire::ChangeResult>> LoopRouter::Change(const Table* table, std::vector<wire::RowChange> changes,
-                                                         IsCancelled is_cancelled) {
+Task<std::vector<wire::ChangeResult>> LoopRouter::Change(std::string user, const Table* table,
+                                                         std::vector<wire::RowChange> changes, IsCancelled is_cancelled) {
   std::vector<wire::ChangeResult> results(changes.size());
   std::vector<LocalRequest> requests;
   const std::vector<std::vector<size_t>> groups = GroupIfAllLocal(*table, changes, &requests);
@@ -144,6 +144,7 @@ Task<std::vector<wire::ChangeResult>> LoopRouter::Change(const Table* table, std
   if (!groups.empty()) changes.clear();
   std::vector<size_t> places(changes.size());
   std::iota(places.begin(), places.end(), 0);
+  for (LocalRequest& local : requests) local.user = user;
   co_await ChangeHere(requests);
   for (size_t group = 0; group < groups.size(); ++group) {
     LocalRequest& local = requests[group];
@@ -164,7 +165,7 @@ Task<std::vector<wire::ChangeResult>> LoopRouter::Change(const Table* table, std
     routed = router_.Change(*table, std::move(changes), is_cancelled);
     return OkStatus();
   };
-  const Status ran = co_await RunBlocking(route);
+  const Status ran = co_await RunBlocking(user, route);
   for (size_t i = 0; i < places.size(); ++i)
     ran.ok() ? results[places[i]].Swap(&routed[i]) : SetFailure(ran, results[places[i]].mutable_failure());
   co_return results;

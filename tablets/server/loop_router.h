@@ -16,6 +16,8 @@ namespace tusk::tablets {
 struct LocalRequest {
   wire::TabletRequest request;
   RowTest test;
+  // Whose share of the threads it uses. What other servers forward has the empty name, so no user's own calls can hold it up.
+  std::string user;
   // It gets the cells of a read in place of the reply. The read is tried on the loop only if there is a way to undo its visits.
   CellVisitor* visitor = nullptr;
   std::function<Status()> undo_visits;
@@ -28,8 +30,8 @@ class LoopRouter {
   LoopRouter(const ServerContext& context, OpenTablets& open, Router& router, serve::CallResources& resources)
       : context_(context), open_(open), router_(router), resources_(resources) {}
 
-  Task<Result<wire::RowPage>> ReadPage(const Table* table, Scan* scan, IsCancelled is_cancelled);
-  Task<std::vector<wire::ChangeResult>> Change(const Table* table, std::vector<wire::RowChange> changes,
+  Task<Result<wire::RowPage>> ReadPage(std::string user, const Table* table, Scan* scan, IsCancelled is_cancelled);
+  Task<std::vector<wire::ChangeResult>> Change(std::string user, const Table* table, std::vector<wire::RowChange> changes,
                                                IsCancelled is_cancelled);
 
   // These two never forward. The second takes only changes, and runs them in any order.
@@ -37,7 +39,9 @@ class LoopRouter {
   Task<void> ChangeHere(std::span<LocalRequest> requests);
 
   Router& blocking() { return router_; }
-  Task<Status> RunBlocking(std::function<Status()> job) { return resources_.RunBlocking(std::move(job)); }
+  Task<Status> RunBlocking(std::string user, std::function<Status()> job) {
+    return resources_.RunBlocking(std::move(user), std::move(job));
+  }
 
  private:
   Status Read(LocalRequest& local);

@@ -22,7 +22,15 @@ constexpr char kExportAdvice[] = "; export it with COPY (...) TO 'dfs:///path'";
 
 CsvSpool::~CsvSpool() {
   if (file_ >= 0) ::close(file_);
-  space_->used_bytes -= size_;
+  Resize(0);
+}
+
+bool CsvSpool::Resize(uint64_t size) {
+  const std::lock_guard lock(space_->mutex);
+  if (size > size_ && !space_->bytes.Admits(user_)) return false;
+  size > size_ ? space_->bytes.Take(user_, size - size_) : space_->bytes.Release(user_, size_ - size);
+  size_ = size;
+  return true;
 }
 
 void CsvSpool::BeginResult(const PGresult* result) {
@@ -66,8 +74,7 @@ void CsvSpool::DropResult() {
   std::string().swap(values_);
   std::string().swap(pending_);
   if (file_ < 0 || ::ftruncate(file_, static_cast<off_t>(result_offset_)) != 0) return;
-  space_->used_bytes -= size_ - result_offset_;
-  size_ = result_offset_;
+  Resize(result_offset_);
 }
 
 Status CsvSpool::Flush() {
@@ -78,8 +85,7 @@ Status CsvSpool::Flush() {
     TUSK_ASSIGN(file_, storage::OpenUnnamedFile());
   }
   uint64_t offset = size_;
-  size_ += pending_.size();
-  if ((space_->used_bytes += pending_.size()) > space_->max_total_bytes)
+  if (!Resize(size_ + pending_.size()))
     return ResourceExhausted(std::string("The results of the open sessions fill the console's space for downloads") +
                              kExportAdvice + ".");
   for (std::string_view rest = pending_; !rest.empty();) {

@@ -6,21 +6,24 @@
 
 #include <libpq-fe.h>
 
-#include <atomic>
 #include <cstdint>
 #include <memory>
+#include <mutex>
 #include <optional>
 #include <span>
 #include <string>
 
 #include "common/base/result.h"
+#include "common/runtime/fair_share.h"
 #include "sqlgateway/values/protocol/copy_writer.h"
 
 namespace tusk::console {
 
 struct SpoolSpace {
-  uint64_t max_result_bytes = 0, max_total_bytes = 0;
-  std::atomic<uint64_t> used_bytes = 0;
+  uint64_t max_result_bytes = 0;
+  std::mutex mutex;
+  // Each byte is a place. The mutex guards it.
+  FairShare bytes{0};
 };
 
 struct SpoolRange {
@@ -29,7 +32,7 @@ struct SpoolRange {
 
 class CsvSpool {
  public:
-  explicit CsvSpool(std::shared_ptr<SpoolSpace> space) : space_(std::move(space)) {}
+  CsvSpool(std::shared_ptr<SpoolSpace> space, std::string user) : space_(std::move(space)), user_(std::move(user)) {}
   CsvSpool(const CsvSpool&) = delete;
   ~CsvSpool();
 
@@ -44,8 +47,11 @@ class CsvSpool {
 
  private:
   Status Flush();
+  // Returns false, and counts nothing, if the user has no room to grow.
+  bool Resize(uint64_t size);
 
   const std::shared_ptr<SpoolSpace> space_;
+  const std::string user_;
   int file_ = -1;
   uint64_t result_offset_ = 0, size_ = 0;
   std::optional<sql::CopyWriter> writer_;

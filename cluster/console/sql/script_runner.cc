@@ -68,7 +68,7 @@ struct Pending {
 class ScriptRunner {
  public:
   ScriptRunner(GatewayConnection& connection, const ScriptOrder& order, ScriptRun& run)
-      : connection_(connection), order_(order), run_(run), spool_(std::make_shared<CsvSpool>(order.space)) {}
+      : connection_(connection), order_(order), run_(run), spool_(std::make_shared<CsvSpool>(order.space, order.caller.user)) {}
 
   // Returns the state of the transaction.
   std::string RunAll() {

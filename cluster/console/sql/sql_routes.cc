@@ -111,7 +111,7 @@ class SqlService {
                    config.Get(kConsoleIdleTimeout)}),
         uploads_({"upload", "Drop the file again.", 4, 32, config.Get(kConsoleIdleTimeout)}) {
     space_->max_result_bytes = config.Get(kConsoleMaxDownload);
-    space_->max_total_bytes = 4 * std::min(space_->max_result_bytes, UINT64_MAX / 4);
+    space_->bytes = FairShare(4 * std::min(space_->max_result_bytes, UINT64_MAX / 16));
     sweeper_ = std::thread([this] { SweepUntilStopped(); });
   }
   SqlService(const SqlService&) = delete;

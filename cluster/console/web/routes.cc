@@ -15,6 +15,13 @@ bool MayBeNavigation(const http::Request& request) {
 
 }  // namespace
 
+void Routes::ShareAmongUsers() {
+  server_.ShareAmongUsers([this](const http::Request& request) {
+    const Result<Caller> caller = rules_.secret ? Caller() : IdentifyCaller(request, rules_, 0);
+    return caller.ok() ? caller->user : std::string();
+  });
+}
+
 void Routes::Route(std::string method, std::string path_prefix, Handler handler) {
   server_.Route(std::move(method), std::move(path_prefix), [this, handler = std::move(handler)](const http::Request& request) {
     const auto caller = Admit(request, false);

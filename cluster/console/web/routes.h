@@ -20,7 +20,9 @@ class Routes {
   using StreamHandler = std::function<void(http::Exchange&, const Caller&)>;
 
   Routes(http::HttpServer& server, LoginRules rules, const std::string& host_names)
-      : server_(server), rules_(std::move(rules)), own_names_(host_names) {}
+      : server_(server), rules_(std::move(rules)), own_names_(host_names) {
+    ShareAmongUsers();
+  }
 
   // These are as in HttpServer. A Route has a body of at most 4 MiB and one of 16 threads, so it must not wait for long. A Stream
   // has one of 64 threads. The responses of a Route are not cached unless they say so.
@@ -29,6 +31,7 @@ class Routes {
   void Page(std::string path_prefix, StreamHandler handler);
 
  private:
+  void ShareAmongUsers();
   void AddStream(std::string method, std::string path_prefix, bool is_page, StreamHandler handler);
   Result<Caller> Admit(const http::Request& request, bool is_page);
 

@@ -50,23 +50,24 @@ Status AdmitDataClient(ClientStream& stream, DataPortProtocol protocol) {
       "this Tusk cluster is secured, and transfers blocks only encrypted; set dfs.encrypt.data.transfer to true");
 }
 
-Status ServeWhenSecured(PipelineContext& context, const net::Socket& socket, DataPortProtocol protocol) {
+Status ServeWhenSecured(PipelineContext& context, const net::Socket& socket, DataPortProtocol protocol,
+                        CountedConnection connection) {
   net::Socket plain(::fcntl(socket.fd(), F_DUPFD_CLOEXEC, 0));  // The socket itself would reply in TLS.
   if (!plain.valid() || ::fcntl(plain.fd(), F_SETFL, 0) != 0) return FromErrno(errno, "cannot reply to a Hadoop client");
   TUSK_TRY(plain.SetTimeout(context.timeout));
   if (protocol == DataPortProtocol::kRpc) return ServeReplicaCalls(context, plain, true);
   ClientStream stream(plain);
   Status admitted = AdmitDataClient(stream, protocol);
-  if (admitted.ok()) return ServeTransferConnection(context, stream);
+  if (admitted.ok()) return ServeTransferConnection(context, stream, connection);
   context.metrics.refused.Increment();
   return RefuseDataClient(stream, protocol, std::move(admitted));
 }
 
-Status ServeHadoopClient(PipelineContext& context, net::Socket& socket, DataPortProtocol protocol) {
-  if (net::WireSecurity::InUse() != nullptr) return ServeWhenSecured(context, socket, protocol);
+Status ServeHadoopClient(PipelineContext& context, net::Socket& socket, DataPortProtocol protocol, CountedConnection connection) {
+  if (net::WireSecurity::InUse() != nullptr) return ServeWhenSecured(context, socket, protocol, connection);
   if (protocol == DataPortProtocol::kRpc) return ServeReplicaCalls(context, socket, false);
   ClientStream stream(socket);
-  if (protocol == DataPortProtocol::kTransfer) return ServeTransferConnection(context, stream);
+  if (protocol == DataPortProtocol::kTransfer) return ServeTransferConnection(context, stream, connection);
   return RefuseDataClient(
       stream, protocol,
       Status(Code::kUnimplemented,
@@ -74,24 +75,24 @@ Status ServeHadoopClient(PipelineContext& context, net::Socket& socket, DataPort
              "configuration"));
 }
 
-void ServeAndLog(PipelineContext& context, net::Socket& socket, DataPortProtocol protocol) {
+void ServeAndLog(PipelineContext& context, net::Socket& socket, DataPortProtocol protocol, CountedConnection connection) {
   const std::string peer = socket.PeerName();
-  if (Status served = ServeHadoopClient(context, socket, protocol); !served.ok() && !context.sockets.stopped()) {
+  if (Status served = ServeHadoopClient(context, socket, protocol, connection); !served.ok() && !context.sockets.stopped()) {
     LOG(INFO) << "closing the connection of the Hadoop client " << peer << ": " << served.message();
   }
 }
 
 }  // namespace
 
-void ServeDataPort(PipelineContext& context, net::Socket& socket) {
+void ServeDataPort(PipelineContext& context, net::Socket& socket, CountedConnection connection) {
   if (!socket.SetTimeout(context.timeout).ok() || !AwaitReadable(socket, kIdleConnection).ok()) return;
   const DataPortProtocol protocol = PeekProtocol(socket);
-  if (protocol == DataPortProtocol::kTusk) return ServeConnection(context, socket);
-  ServeAndLog(context, socket, protocol);
+  if (protocol == DataPortProtocol::kTusk) return ServeConnection(context, socket, connection);
+  ServeAndLog(context, socket, protocol, connection);
 }
 
 void ServeIpcPort(PipelineContext& context, net::Socket& socket) {
-  if (socket.SetTimeout(context.timeout).ok()) ServeAndLog(context, socket, DataPortProtocol::kRpc);
+  if (socket.SetTimeout(context.timeout).ok()) ServeAndLog(context, socket, DataPortProtocol::kRpc, nullptr);
 }
 
 }  // namespace tusk::dfs::datanode

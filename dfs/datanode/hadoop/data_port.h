@@ -5,11 +5,11 @@
 // Thread:    one per connection (net::DataServer).
 #pragma once
 
-#include "dfs/datanode/pipeline/pipeline_context.h"
+#include "dfs/datanode/pipeline/data_service.h"
 
 namespace tusk::dfs::datanode {
 
-void ServeDataPort(PipelineContext& context, net::Socket& socket);
+void ServeDataPort(PipelineContext& context, net::Socket& socket, CountedConnection connection = nullptr);
 // Hadoop RPC alone, on the port that HDFS has for it. A secured DataNode does not open that port.
 void ServeIpcPort(PipelineContext& context, net::Socket& socket);
 

@@ -74,7 +74,7 @@ const proto::BaseHeader& BaseHeaderOf(const proto::BaseHeader& header) { return 
 const proto::BaseHeader& BaseHeaderOf(const proto::ClientOperationHeader& header) { return header.base_header(); }
 
 template <class Request>
-Status ServeAuthorized(PipelineContext& context, ClientStream& stream, BlockAccess access,
+Status ServeAuthorized(PipelineContext& context, ClientStream& stream, CountedConnection connection, BlockAccess access,
                        Status (*serve)(PipelineContext&, ClientStream&, const Request&)) {
   Request request;
   if (Status read = ReadDelimited(stream, request); !read.ok()) return RefuseTransfer(stream, std::move(read));
@@ -85,11 +85,13 @@ Status ServeAuthorized(PipelineContext& context, ClientStream& stream, BlockAcce
     context.metrics.refused.Increment();
     return RefuseTransfer(stream, std::move(allowed));
   }
+  if (Status claimed = ClaimConnection(connection, hadoop::TokenOf(header.token())); !claimed.ok())
+    return RefuseTransfer(stream, std::move(claimed));
   const CopyPacer::ClientUse use(context.pacer);
   return serve(context, stream, request);
 }
 
-Status ServeTransferRequest(PipelineContext& context, ClientStream& stream) {
+Status ServeTransferRequest(PipelineContext& context, ClientStream& stream, CountedConnection connection) {
   std::array<std::byte, kGreetingBytes> greeting{};
   TUSK_TRY(stream.ReadFully(greeting));
   const unsigned version = static_cast<unsigned>(greeting[0]) << 8 | static_cast<unsigned>(greeting[1]);
@@ -101,11 +103,12 @@ Status ServeTransferRequest(PipelineContext& context, ClientStream& stream) {
   switch (const auto operation = static_cast<uint8_t>(greeting[2])) {
     case kWriteBlock:
       return Timed(context.metrics.write_seconds,
-                   [&] { return ServeAuthorized(context, stream, kWriteAccess, ServeClientWrite); });
+                   [&] { return ServeAuthorized(context, stream, connection, kWriteAccess, ServeClientWrite); });
     case kReadBlock:
-      return Timed(context.metrics.read_seconds, [&] { return ServeAuthorized(context, stream, kReadAccess, ServeClientRead); });
-    case kBlockChecksum: return ServeAuthorized(context, stream, kReadAccess, ServeClientChecksum);
-    case kTransferBlock: return ServeAuthorized(context, stream, kCopyAccess, ServeClientTransfer);
+      return Timed(context.metrics.read_seconds,
+                   [&] { return ServeAuthorized(context, stream, connection, kReadAccess, ServeClientRead); });
+    case kBlockChecksum: return ServeAuthorized(context, stream, connection, kReadAccess, ServeClientChecksum);
+    case kTransferBlock: return ServeAuthorized(context, stream, connection, kCopyAccess, ServeClientTransfer);
     default:
       return RefuseTransfer(stream, Status(Code::kUnimplemented,
                                            "Tusk's DataNode does not support the operation " + TransferOperationName(operation)));
@@ -114,10 +117,10 @@ Status ServeTransferRequest(PipelineContext& context, ClientStream& stream) {
 
 }  // namespace
 
-Status ServeTransferConnection(PipelineContext& context, ClientStream& stream) {
+Status ServeTransferConnection(PipelineContext& context, ClientStream& stream, CountedConnection connection) {
   while (!context.sockets.stopped() && (stream.filled() || AwaitReadable(stream.socket(), kIdleConnection).ok()) &&
          stream.Fill().ok()) {
-    Status served = ServeTransferRequest(context, stream);
+    Status served = ServeTransferRequest(context, stream, connection);
     if (!served.ok()) return served.code() == Code::kCancelled ? OkStatus() : served;
   }
   return OkStatus();

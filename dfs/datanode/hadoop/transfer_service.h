@@ -5,11 +5,11 @@
 #pragma once
 
 #include "dfs/datanode/hadoop/client_stream.h"
-#include "dfs/datanode/pipeline/pipeline_context.h"
+#include "dfs/datanode/pipeline/data_service.h"
 
 namespace tusk::dfs::datanode {
 
 // Returns why the connection is to be closed, if that is worth a line in the log.
-Status ServeTransferConnection(PipelineContext& context, ClientStream& stream);
+Status ServeTransferConnection(PipelineContext& context, ClientStream& stream, CountedConnection connection);
 
 }  // namespace tusk::dfs::datanode

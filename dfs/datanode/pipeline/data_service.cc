@@ -62,7 +62,8 @@ Status HoldWrites(PipelineContext& context, net::Socket& socket, std::chrono::mi
   return WriteErrorReply(socket, OkStatus());
 }
 
-Status ServeRequest(PipelineContext& context, net::Socket& socket, wire::DataRequest::Reader request) {
+Status ServeRequest(PipelineContext& context, net::Socket& socket, CountedConnection connection,
+                    wire::DataRequest::Reader request) {
   const std::string_view token = AsView(request.getToken());
   const Wanted wanted = WantedBy(request);
   context.keys.AwaitFirst(kPatienceForKeys);
@@ -73,6 +74,11 @@ Status ServeRequest(PipelineContext& context, net::Socket& socket, wire::DataReq
     // A packet follows the request. Closing before it is read would reset the connection, and the writer would miss the reply.
     EndAfterError(socket);
     return allowed;
+  }
+  if (Status claimed = ClaimConnection(connection, token); !claimed.ok()) {
+    TUSK_TRY(WriteErrorReply(socket, claimed, context.self.value()));
+    EndAfterError(socket);
+    return claimed;
   }
   const bool copy =
       request.which() == wire::DataRequest::WRITE && request.getWrite().getStage() == wire::WriteBlock::Stage::TRANSFER;
@@ -94,20 +100,28 @@ Status ServeRequest(PipelineContext& context, net::Socket& socket, wire::DataReq
 }
 
 // With the id of the request that it is for, if that has one.
-Status ServeTraced(PipelineContext& context, net::Socket& socket) {
+Status ServeTraced(PipelineContext& context, net::Socket& socket, CountedConnection connection) {
   TUSK_ASSIGN(auto message, net::ReadMessage(socket, kMaxRequestBytes));
   const auto request = message.As<wire::DataRequest>();
-  if (request.getTrace() == 0) return ServeRequest(context, socket, request);
+  if (request.getTrace() == 0) return ServeRequest(context, socket, connection, request);
   const trace::Scope scope({0, request.getTrace(), 0});
   const TimePoint begin = Clock::System().Now();
-  Status served = ServeRequest(context, socket, request);
+  Status served = ServeRequest(context, socket, connection, request);
   trace::RecordEnded(request.getTrace(), NameOf(request), socket.PeerName(), Clock::System().Now() - begin, served.message());
   return served;
 }
 
 }  // namespace
 
-void ServeConnection(PipelineContext& context, net::Socket& socket) {
+Status ClaimConnection(CountedConnection connection, std::string_view token) {
+  if (connection == nullptr) return OkStatus();
+  TUSK_ASSIGN(const BlockToken decoded, DecodeToken(token));
+  if (connection->Claim(decoded.user)) return OkStatus();
+  return Unavailable("this DataNode has as many connections as dfs.datanode_connections allows for " + decoded.user +
+                     "; keep fewer files open, or try again later");
+}
+
+void ServeConnection(PipelineContext& context, net::Socket& socket, CountedConnection connection) {
   if (Status set = socket.SetTimeout(context.timeout); !set.ok()) {
     LOG(WARNING) << set.message();
     return;
@@ -115,7 +129,7 @@ void ServeConnection(PipelineContext& context, net::Socket& socket) {
   while (!context.sockets.stopped()) {
     if (!AwaitReadable(socket, kIdleConnection).ok()) return;
     if (!socket.Fill().ok()) return;  // left in good order, as a rule
-    if (Status served = ServeTraced(context, socket); !served.ok()) {
+    if (Status served = ServeTraced(context, socket, connection); !served.ok()) {
       if (!context.sockets.stopped())
         LOG(INFO) << "closing the data connection of " << socket.PeerName() << ": " << served.message();
       return;

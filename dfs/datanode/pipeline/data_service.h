@@ -7,6 +7,7 @@
 #include <chrono>
 
 #include "common/base/clock.h"
+#include "common/net/connection_share.h"
 #include "dfs/datanode/pipeline/pipeline_context.h"
 
 namespace tusk::dfs::datanode {
@@ -25,6 +26,12 @@ Status Timed(observe::Histogram& seconds, const Serve& serve) {
   return served;
 }
 
-void ServeConnection(PipelineContext& context, net::Socket& socket);
+// Null stands for a connection that counts against no user's share.
+using CountedConnection = net::ConnectionShare::Connection*;
+
+// Counts the connection for the user of a block token that has been checked. kUnavailable: that user has no room.
+Status ClaimConnection(CountedConnection connection, std::string_view token);
+
+void ServeConnection(PipelineContext& context, net::Socket& socket, CountedConnection connection = nullptr);
 
 }  // namespace tusk::dfs::datanode

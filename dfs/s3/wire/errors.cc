@@ -50,6 +50,7 @@ constexpr KnownError kKnownErrors[] = {
     {Error::kServiceUnavailable, {"ServiceUnavailable", 503}},
     {Error::kSha256Mismatch, {"XAmzContentSHA256Mismatch", 400}},
     {Error::kSignatureDoesNotMatch, {"SignatureDoesNotMatch", 403}},
+    {Error::kSlowDown, {"SlowDown", 503}},
     {Error::kStorageFull, {"StorageFull", 507}},
 };
 

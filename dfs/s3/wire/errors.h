@@ -49,6 +49,7 @@ enum class Error {
   kServiceUnavailable,
   kSha256Mismatch,
   kSignatureDoesNotMatch,
+  kSlowDown,
   kStorageFull,
 };
 

@@ -12,8 +12,7 @@
 namespace tusk::sql::gateway {
 namespace {
 
-// The spare connections are accepted only to tell their clients that there is no room.
-constexpr size_t kMaxMetastoreConnections = 1000, kSpareMetastoreConnections = 24;
+constexpr size_t kMaxMetastoreConnections = 1000;
 // This is how long a client may take to log in, pause within a message, or not read its reply.
 constexpr std::chrono::milliseconds kMetastorePatience{30'000};
 constexpr size_t kMaxBytesBeforeLogin = 128 << 10;
@@ -40,13 +39,13 @@ bool BeginsWithSasl(const net::Socket& socket) {
 
 MetastoreServer::MetastoreServer(WorkerAccess workers)
     : workers_(std::move(workers)),
-      connections_({"metastore", kMaxMetastoreConnections + kSpareMetastoreConnections, {.foreign = true}},
-                   [this](net::Socket& socket) {
-                     const std::string peer = socket.PeerName();
-                     const Status ended = Serve(socket, connections_.connections() <= kMaxMetastoreConnections);
-                     if (ended.ok() || ended.code() == Code::kUnavailable) return;
-                     LOG_EVERY_T(WARNING, 1) << "closed the metastore connection of " << peer << ": " << ended;
-                   }) {}
+      share_(kMaxMetastoreConnections),
+      connections_({"metastore", share_.max_sockets(), {.foreign = true}}, [this](net::Socket& socket) {
+        const std::string peer = socket.PeerName();
+        const Status ended = Serve(socket);
+        if (ended.ok() || ended.code() == Code::kUnavailable) return;
+        LOG_EVERY_T(WARNING, 1) << "closed the metastore connection of " << peer << ": " << ended;
+      }) {}
 
 Status MetastoreServer::Start(const config::Config& config, const std::string& host) {
   if (!config.Has(kMetastorePort) || config.Get(kMetastorePort) == 0) return OkStatus();
@@ -71,7 +70,8 @@ Result<std::string> MetastoreServer::Answer(const net::Socket& socket, Metastore
                     [&] { return is_stopping_ || net::HasEvent(socket, POLLRDHUP, 0); });
 }
 
-Status MetastoreServer::Serve(net::Socket& socket, bool has_room) {
+Status MetastoreServer::Serve(net::Socket& socket) {
+  net::ConnectionShare::Connection connection(share_, socket);
   net::EnableKeepAlive(socket);
   TUSK_TRY(socket.SetTimeout(kMetastorePatience));
   const std::string peer = socket.PeerName();
@@ -91,17 +91,21 @@ Status MetastoreServer::Serve(net::Socket& socket, bool has_room) {
   thrift::ThriftReader reader([&transport](std::span<std::byte> out) { return transport.ReadSome(out); },
                               user.must_log_in() ? thrift::MessageLimits{kMaxBytesBeforeLogin, 1000} : metastore::kCallLimits);
   for (;;) {
-    const bool may_idle = has_room && !user.must_log_in() && !reader.has_more() && !transport.has_more();
+    const bool may_idle = !user.must_log_in() && !reader.has_more() && !transport.has_more();
     if (may_idle && !net::HasEvent(socket, POLLIN, -1)) continue;
     TUSK_ASSIGN(const thrift::ThriftMessage call, reader.Read());
     // Hive's client says this before it closes the connection.
     if (call.header.method == "shutdown") return OkStatus();
     if (call.header.kind != thrift::MessageKind::kCall) return InvalidArgument("its message is no call");
+    // The call that names the user is counted only afterwards, because it may come from somebody who still has room.
+    const Result<std::string> name = user.Name();
+    const bool has_room = call.header.method == "set_ugi" || !name.ok() || connection.Claim(*name);
     const Result<std::string> reply =
         has_room
             ? Answer(socket, user, call)
             : Status(Code::kResourceExhausted, "the gateway has 1000 metastore connections; close some, or use another gateway");
     TUSK_TRY(reply.ok() ? transport.Write(*reply) : transport.Write(metastore::EncodeFailure(call.header, reply.status())));
+    if (const Result<std::string> named = user.Name(); call.header.method == "set_ugi" && named.ok()) connection.Claim(*named);
     // A client logs in again when its connection is closed. It must have been told why.
     if (!has_room || (!reply.ok() && !user.must_log_in() && !user.Name().ok())) return reply.status();
   }

@@ -7,6 +7,7 @@
 #include <string>
 
 #include "common/config/config.h"
+#include "common/net/connection_share.h"
 #include "common/net/data_server.h"
 #include "sqlgateway/server/gateway/metastore_call.h"
 #include "sqlgateway/server/gateway/metastore_user.h"
@@ -22,12 +23,13 @@ class MetastoreServer {
   void Stop();
 
  private:
-  Status Serve(net::Socket& socket, bool has_room);
+  Status Serve(net::Socket& socket);
   Result<std::string> Answer(const net::Socket& socket, MetastoreUser& user, const thrift::ThriftMessage& call);
 
   const WorkerAccess workers_;
   const login::Logins* logins_ = nullptr;
   std::atomic<bool> is_stopping_ = false;
+  net::ConnectionShare share_;
   net::DataServer connections_;
 };
 

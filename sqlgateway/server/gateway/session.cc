@@ -148,9 +148,9 @@ void Session::OnHandshakeStep(Handshake::Next next, std::string out) {
 }
 
 void Session::Open(std::string out) {
-  if (const auto refusal = dependencies_.admit()) return End(*refusal);
-  admitted_ = true;
   const SessionState state = InitialSessionState(handshake_->packet(), socket_.address, process_);
+  if (const auto refusal = dependencies_.admit(state.user)) return End(*refusal);
+  admitted_ = true;
   token_ = handshake_->token();
   handshake_.reset();
   phase_ = Phase::kOpen;

@@ -36,9 +36,10 @@ class Session final : public WorkerClient, public std::enable_shared_from_this<S
     std::string superuser;
     std::function<uint64_t()> next_attachment;
     std::function<void(int32_t process, uint32_t key)> cancel;
-    std::function<std::optional<SqlError>()> admit;  // why no further session may begin; else it has begun
-    std::function<void(const Activity&)> answered;   // a statement has ended
-    std::function<void(Session&)> closed;            // last call
+    std::function<std::optional<SqlError>(const std::string& user)>
+        admit;                                      // why no further session of the user may begin; else it has begun
+    std::function<void(const Activity&)> answered;  // a statement has ended
+    std::function<void(Session&)> closed;           // last call
     // Runs `work` on another thread, and then `then` here. Returns false if too much is waiting.
     std::function<bool(std::function<void()> work, std::function<void()> then)> run_blocking;
   };

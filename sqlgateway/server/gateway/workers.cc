@@ -22,6 +22,8 @@ constexpr seconds kCancelPatience{10};  // until a cancelled statement ends
 constexpr seconds kClearPatience{5};    // until it has forgotten who has gone
 constexpr minutes kIdle{5};             // then one that is free ends, unless it is the last
 constexpr seconds kLookAfter{3};        // how long a worker that is free is looked at
+// A worker of the reserve ends when it has been free for so long.
+constexpr seconds kReserveIdle{10};
 constexpr int kFailuresToTell = 3;
 constexpr milliseconds kFirstPause{100};
 constexpr milliseconds kLongestPause{12'800};
@@ -53,13 +55,34 @@ Workers::~Workers() { Stop(); }
 
 void Workers::Start() { KeepReady(); }
 
+FairShare Workers::Share() const {
+  FairShare share(options_.most);
+  for (const auto& [id, user] : users_) {
+    if (!workers_.at(id)->has_locks) share.Take(user);
+  }
+  return share;
+}
+
+void Workers::ServeWaiting() {
+  while (queue_.size() > 0 && !stopping_) {
+    const std::shared_ptr<Worker> worker = FindFree(0);
+    const std::optional<uint64_t> next = worker == nullptr ? std::nullopt : queue_.Next(Share());
+    if (!next) return;
+    const auto worker_client = waiting_clients_.extract(*next);
+    CHECK(!worker_client.empty()) << "every queued session is registered";
+    users_[worker->id()] = worker_client.mapped()->user();
+    worker_client.mapped()->OnWorker(worker);
+  }
+}
+
 void Workers::KeepReady() {
   const TimePoint now = Clock::System().Now();
   if (stopping_ || now < next_start_) return;
   size_t busy = 0;
   for (const auto& [id, worker] : workers_)
     busy += worker->worker_client() != nullptr || worker->phase() == Worker::Phase::kClearing;
-  const size_t wanted = std::min(options_.most + CountWithLocks(), busy + queue_.size() + 1);
+  size_t wanted = std::min(options_.most + CountWithLocks(), busy + queue_.size() + 1);
+  if (queue_.size() > 0 && queue_.HasNext(Share())) wanted = std::max(wanted, users_.size() + 1);
   while (workers_.size() + starting_ < wanted) StartOne();
 }
 
@@ -70,6 +93,7 @@ size_t Workers::CountWithLocks() const {
 // If such workers counted against the limit, sessions that wait for a lock could keep its holder's other sessions from running.
 std::string Workers::AnswerAboutLocks(Worker& worker, bool wants_locks) {
   worker.has_locks = wants_locks && CountWithLocks() < link::kMaxSessionsWithLocks;
+  loop_.Post([this] { ServeWaiting(); });
   KeepReady();
   return worker.has_locks ? "t" : "f";
 }
@@ -117,8 +141,10 @@ std::shared_ptr<Worker> Workers::FindFree(uint64_t before) const {
 }
 
 std::shared_ptr<Worker> Workers::Acquire(WorkerClient& worker_client, uint64_t before) {
-  auto worker = queue_.size() == 0 ? FindFree(before) : nullptr;
+  const FairShare share = Share();
+  auto worker = share.Admits(worker_client.user()) && !queue_.HasNext(share) ? FindFree(before) : nullptr;
   if (worker != nullptr) {
+    users_[worker->id()] = worker_client.user();
     // Once this has been served, so that it waits for no new process.
     loop_.Post([this] { KeepReady(); });
     return worker;
@@ -135,21 +161,17 @@ void Workers::Forget(WorkerClient& worker_client) {
 
 void Workers::OnFree(Worker& worker) {
   failures_ = 0;
-  if (worker.invalidated() || IsTooLarge(worker) || workers_.size() > options_.most + CountWithLocks()) return OnEnded(worker);
-  std::map<std::string, size_t> serving;
-  for (const auto& [id, other] : workers_) {
-    if (other->worker_client() != nullptr) ++serving[other->worker_client()->user()];
-  }
-  const auto next = queue_.Next(serving);
-  if (!next) return;
-  const auto worker_client = waiting_clients_.extract(*next);
-  CHECK(!worker_client.empty()) << "every queued session is registered";
-  worker_client.mapped()->OnWorker(worker.shared_from_this());
+  users_.erase(worker.id());
+  const bool is_surplus = workers_.size() > FairShare::CapacityOf(options_.most) + CountWithLocks();
+  if (worker.invalidated() || IsTooLarge(worker) || is_surplus) return OnEnded(worker);
+  ServeWaiting();
+  if (queue_.size() > 0) KeepReady();
 }
 
 void Workers::OnEnded(Worker& worker) {
   const auto kept = worker.shared_from_this();
   if (workers_.erase(worker.id()) == 0) return;
+  users_.erase(worker.id());
   if (worker.invalidated()) {
     LOG(ERROR) << "SQL worker " << worker.pid() << " is replaced, because an internal error has invalidated its engine";
     ++invalidated_;
@@ -161,6 +183,7 @@ void Workers::OnEnded(Worker& worker) {
   Reap(worker.pid(), came_up);
   if (stopping_) return;
   if (worker_client != nullptr) worker_client->OnWorkerEnd();
+  loop_.Post([this] { ServeWaiting(); });
   KeepReady();
 }
 
@@ -201,9 +224,12 @@ void Workers::Check() {
       over.push_back(worker);
     } else if (is_free && ((lasts < kLookAfter && IsTooLarge(*worker)) || (++free > 1 && lasts > kIdle))) {
       over.push_back(worker);
+    } else if (is_free && lasts > kReserveIdle && workers_.size() - over.size() > options_.most + CountWithLocks()) {
+      over.push_back(worker);
     }
   }
   for (const auto& worker : over) OnEnded(*worker);
+  ServeWaiting();
   KeepReady();
 }
 

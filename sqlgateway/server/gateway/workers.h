@@ -2,6 +2,7 @@
 //
 // One more than are in use is kept ready, up to the highest number. One that ends is replaced; so is one that has grown beyond its memory, when it
 // is free. Processes are started and reaped on a thread of their own, which lives as long as they: a child dies with the thread that started it.
+// Users share them as in common/runtime/fair_share.h, so there are more than the highest number while a user needs the reserve.
 // Thread: the gateway's loop; Stop off it.
 #pragma once
 
@@ -11,9 +12,9 @@
 #include <string>
 #include <vector>
 
+#include "common/runtime/fair_queue.h"
 #include "common/runtime/loop_thread.h"
 #include "common/runtime/worker_pool.h"
-#include "sqlgateway/server/gateway/fair_queue.h"
 #include "sqlgateway/server/gateway/worker.h"
 
 namespace tusk::sql::gateway {
@@ -35,7 +36,8 @@ class Workers {
   // A free one, if there is: the worker `before` if that is free. Else null, and OnWorker or OnNoWorker follows.
   std::shared_ptr<Worker> Acquire(WorkerClient& worker_client, uint64_t before);
   void Forget(WorkerClient& worker_client);  // no longer waits
-  bool has_free() const { return queue_.size() == 0 && FindFree(0) != nullptr; }
+  // Whether Acquire returns a worker, whoever asks.
+  bool has_free() const { return queue_.size() == 0 && FindFree(0) != nullptr && Share().held() < options_.most; }
   void Check();  // once a second
   void Stop();   // ends and reaps all
 
@@ -49,6 +51,8 @@ class Workers {
   Status Ready() const;  // why none can start
 
  private:
+  FairShare Share() const;
+  void ServeWaiting();
   void KeepReady();
   size_t CountWithLocks() const;
   std::string AnswerAboutLocks(Worker& worker, bool wants_locks);
@@ -68,7 +72,9 @@ class Workers {
   WorkerPool processes_{{.name = "sql-workers", .threads = 1}};
   std::map<uint64_t, std::shared_ptr<Worker>> workers_;
   std::map<uint64_t, WorkerClient*> waiting_clients_;  // who is in queue_
-  FairQueue queue_;
+  FairQueue<uint64_t> queue_;
+  // The user of each worker that is in use, also while it is being cleared.
+  std::map<uint64_t, std::string> users_;
   uint64_t next_id_ = 1;
   size_t starting_ = 0;  // not in workers_ yet
   int failures_ = 0;     // starts in a row that brought no worker up

@@ -25,18 +25,20 @@ inline constexpr Setting<std::string> kUsersFile{
 inline constexpr Setting<std::string> kTlsCertificate{"sql.tls_certificate", "",
                                                       "PEM file with the certificate for TLS and its chain; empty: no TLS."};
 inline constexpr Setting<std::string> kTlsKey{"sql.tls_key", "", "PEM file with the certificate's key."};
-inline constexpr Setting<int64_t> kMaxConnections{"sql.max_connections", 1000, "Clients that the SQL gateway serves at a time.",
-                                                  1, 100'000};
+inline constexpr Setting<int64_t> kMaxConnections{
+    "sql.max_connections", 1000,
+    "Sessions that one user can have at the SQL gateway. Other users then share a reserve of a quarter.", 1, 100'000};
 inline constexpr Setting<Millis> kHandshakeTimeout{"sql.handshake_timeout", Millis(60'000),
                                                    "How long a client may take from connecting to its first statement.", 100};
 inline constexpr Setting<Millis> kUnreadTimeout{
     "sql.unread_timeout", Millis(30'000),
     "While others wait for a worker, a statement is cancelled if its client reads less than about 2 MB of rows in this time.",
     100};
-inline constexpr Setting<int64_t> kWorkers{"sql.workers", 0,
-                                           "The maximum number of worker processes, and so of concurrent statements; further "
-                                           "statements wait. 0: as many as processors, at least 4.",
-                                           0, 10'000};
+inline constexpr Setting<int64_t> kWorkers{
+    "sql.workers", 0,
+    "The worker processes, and so the concurrent statements, that one user can have; more wait. "
+    "Other users then share a reserve of a quarter, at least 2. 0: as many as processors, at least 4.",
+    0, 10'000};
 inline constexpr Setting<Bytes> kWorkerMemory{"sql.worker_memory", 1ull << 30,
                                               "Memory of one worker process; larger sorts, joins and aggregations spill to disk.",
                                               128 << 20};

@@ -59,6 +59,7 @@ Task<Status> VisitRowOfGet(Services* services, RpcCall* call, const Region* regi
   local.request.set_tablet(region->tablet->id);
   KeyRange::Row(get->row()).CopyTo(local.request.mutable_read()->add_ranges());
   query.Ask(local.request.mutable_read());
+  local.user = call->caller.user;
   local.visitor = &query.matcher();
   local.undo_visits = [&] {
     found->Clear();
@@ -90,6 +91,7 @@ Task<Status> ServeMutate(Services* services, RpcCall* call) {
   TUSK_CO_ASSIGN(const std::vector<KeyValue> cells, TakeCells(request.mutation(), &call->request_cells));
   LocalRequest local;
   local.request.set_tablet(region.tablet->id);
+  local.user = call->caller.user;
   wire::RowChange* const change = local.request.mutable_change()->add_changes();
   TUSK_CO_TRY(RepeatedColumns().Check(request.mutation(), cells));
   TUSK_CO_TRY(AddMutation(*region.table, request.mutation(), cells, request.nonce_group(), change));
@@ -262,6 +264,7 @@ class Batch {
     Status stopped;
     for (wire::RowChange& change : *shared->request.mutable_change()->mutable_changes()) {
       LocalRequest alone;
+      alone.user = call_.caller.user;
       alone.request.set_tablet(shared->request.tablet());
       alone.request.mutable_change()->add_changes()->Swap(&change);
       if (stopped.ok() && call_.IsCancelled()) stopped = DeadlineExceeded("the call's time is over");
@@ -278,6 +281,7 @@ class Batch {
     if (call_.IsCancelled()) {
       for (LocalRequest& write : writes_) write.status = DeadlineExceeded("the call's time is over");
     } else {
+      for (LocalRequest& write : writes_) write.user = call_.caller.user;
       co_await services_.router.ChangeHere(writes_);
     }
     for (LocalRequest& write : writes_) {

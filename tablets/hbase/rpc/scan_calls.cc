@@ -130,7 +130,8 @@ class ScanStep {
     scanner_.query.Ask(&read);
     Scan ahead{scanner_.rows.cursor, read.filter(), scanner_.rows.reversed, kRowsPerPage, read.columns()};
     const IsCancelled is_cancelled = [this] { return call_.IsCancelled(); };
-    TUSK_CO_ASSIGN(const wire::RowPage page, co_await services_.router.ReadPage(table.get(), &ahead, is_cancelled));
+    TUSK_CO_ASSIGN(const wire::RowPage page,
+                   co_await services_.router.ReadPage(call_.caller.user, table.get(), &ahead, is_cancelled));
     bool wants_more = true;
     const auto visit = [&](const RowView& row) -> Status {
       if (!wants_more) return OkStatus();
@@ -152,6 +153,7 @@ class ScanStep {
     scanner_.rows.Ask(region.tablet->range, &read);
     scanner_.query.Ask(&read);
     if (request_.handles_heartbeats()) read.set_part_cells(UINT64_MAX);
+    local.user = call_.caller.user;
     local.visitor = &matcher_;
     // A filter can go back only to the start of its scan.
     if (!scanner_.rows.paused && (matcher_.filter() == nullptr || !scanner_.has_read)) {

@@ -41,7 +41,7 @@ class Services {
   template <class Request, class Reply>
   void Add(const char* name, Result<Reply> (*method)(Services&, const RpcCall&, const Request&)) {
     methods[name] = [this, method](RpcCall* call) {
-      return router.RunBlocking([this, method, call]() -> Status {
+      return router.RunBlocking(call->caller.user, [this, method, call]() -> Status {
         TUSK_ASSIGN(const Request request, Decode<Request>(call->request));
         TUSK_ASSIGN(const Reply reply, method(*this, *call, request));
         call->reply = reply.SerializeAsString();

@@ -96,7 +96,7 @@ Task<Status> RpcSession::LogIn(char method) {
       TUSK_ASSIGN(challenge, login_.Step(method, response.bytes));
       return OkStatus();
     };
-    const Status stepped = co_await link_.resources.RunBlocking(step);
+    const Status stepped = co_await link_.resources.RunBlocking(link_.peer_address, step);
     if (!stepped.ok()) {
       Send(IntBytes(kFailure) + WithLength(ToException(stepped).class_name()) + WithLength(stepped.message()));
       co_return stepped;
