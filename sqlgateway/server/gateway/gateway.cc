@@ -192,6 +192,10 @@ Status Gateway::Impl::Open() {
     rules.check_password = [secret = *security->secret()](const std::string& user, const std::string& password) {
       return net::IsTokenOf(user, password, secret);
     };
+  } else if (security != nullptr) {
+    return InvalidArgument(
+        "the cluster is secured, but SQL could not verify a user, because tokens need the cluster's secret; set "
+        "security.secret_file, or set sql.authentication to scram-sha-256 and name the passwords in sql.users_file");
   }
   if (rules.logins != nullptr) login_work.emplace(WorkerPool::Options{.name = "logins", .threads = 8, .queue_limit = 256});
   const auto run_blocking = [this](std::function<void()> work, std::function<void()> then) {
