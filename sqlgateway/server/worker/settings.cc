@@ -7,6 +7,7 @@
 #include "common/text/ascii.h"
 #include "sqlgateway/execution/warehouse/names/search_path.h"
 #include "sqlgateway/server/worker/inert_settings.h"
+#include "sqlgateway/server/worker/session_umask.h"
 #include "sqlgateway/values/protocol/initial_settings.h"
 #include "sqlgateway/values/protocol/server_version.h"
 #include "sqlgateway/values/protocol/sql_error.h"
@@ -65,6 +66,7 @@ constexpr SessionSetting kSettings[] = {
     {"tusk.strict_reads", "off", "bool",
      "Whether a transaction that only reads fails if another alters or truncates its tables."},
     {"tusk.training_tasks", "0", "integer", "The tasks of each pass of CREATE MODEL; 0: by the rows and the cluster's slots."},
+    {"tusk.umask", "", "string", "Permission bits, in octal, that exported files lack; empty: the gateway's dfs.umask."},
     {"xmloption", "content", "enum", "Not used."},
 };
 
@@ -172,6 +174,8 @@ Status ChangeSetting(std::string_view name, const std::optional<std::string>& va
   } else if (lower == "tusk.loose_types") {
     if (small != "warn" && !SettingTruth(small)) return Bad(lower, text, "Available values: warn, on, off.");
     text = small == "warn" ? small : std::string(*SettingTruth(small));
+  } else if (lower == kUmaskSetting) {
+    TUSK_TRY(ParseSessionUmask(text).status());
   } else if (lower == "tusk.dialect") {
     if (small != "postgres" && small != "hive") return Bad(lower, text, "Available values: postgres, hive.");
     text = small;

@@ -239,7 +239,7 @@ Next ConnectAgain(const Call& call) {
       }
     }
   } else {
-    target = {.database = database, .address = target.address};
+    target = {.database = database, .address = target.address, .umask = target.umask};
   }
   auto connection = Connect(target);
   if (!connection.ok()) {

@@ -12,6 +12,8 @@
 #include "common/config/config.h"
 #include "common/config/usual_file.h"
 #include "common/security/use_security.h"
+#include "dfs/client/umask.h"
+#include "dfs/protocol/settings.h"
 #include "sqlgateway/tools/shell/backslash.h"
 #include "sqlgateway/tools/shell/flags.h"
 #include "sqlgateway/tools/shell/interactive.h"
@@ -60,12 +62,13 @@ Result<config::Config::Sources> ConfigSourcesOf(const SqlFlags& flags) {
 
 Status FindGateway(const SqlFlags& flags, Target* target) {
   TUSK_ASSIGN(const auto sources, ConfigSourcesOf(flags));
-  TUSK_ASSIGN(const auto config, security::LoadAndUse({kSqlSettings}, sources));
+  TUSK_ASSIGN(const auto config, security::LoadAndUse({kSqlSettings, dfs::kDfsSettings}, sources));
   return FindGateway(config, target);
 }
 
 Status FindGateway(const config::Config& config, Target* target) {
   target->address = config.Get(kGatewayAddress);
+  TUSK_ASSIGN(target->umask, dfs::ParseUmask(dfs::kUmask.name, config.Get(dfs::kUmask)));
   TUSK_ASSIGN(target->token, security::TokenFor(target->user.empty() ? LoginName() : target->user, config));
   return OkStatus();
 }

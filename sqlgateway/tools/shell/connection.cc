@@ -8,6 +8,8 @@
 #include "common/base/login_name.h"
 #include "common/base/try.h"
 #include "common/text/delimited.h"
+#include "common/text/sql_template.h"
+#include "dfs/client/umask.h"
 #include "sqlgateway/tools/shell/interrupt.h"
 
 namespace tusk::sql::shell {
@@ -42,6 +44,31 @@ std::string Reason(const std::string& message) {
   return colon == std::string::npos ? "" : first.substr(colon + 8);
 }
 
+// The server may be another than the configured gateway.
+bool LeadsElsewhere(const Target& target) {
+  return !target.host.empty() || IsSet("PGHOST") || IsSet("PGHOSTADDR") || IsSet("PGSERVICE") ||
+         target.database.find_first_of("=:") != std::string::npos;
+}
+
+bool HasUnusualUmask(const Target& target) { return target.umask && *target.umask != dfs::ClientOptions().umask; }
+
+// A setting of the startup packet outlasts RESET ALL. Another server, such as a pooler, may refuse it, so it is not sent there
+// without need. The options of a service would be lost.
+bool SendsUmaskAtStart(const Target& target) {
+  if (IsSet("PGSERVICE") || target.database.find("service") != std::string::npos) return false;
+  return HasUnusualUmask(target) || (target.umask && !LeadsElsewhere(target));
+}
+
+// The options of a service or of a connection string take the place of ours.
+Status SetUmaskIfUnsent(const Target& target, PGconn* connection) {
+  const char* const options = PQoptions(connection);
+  if (!HasUnusualUmask(target) || (options != nullptr && std::string_view(options).find("tusk.umask=") != std::string_view::npos))
+    return OkStatus();
+  const ResultPointer result =
+      pq::Execute(connection, FormatSql("SET tusk.umask = {}", SqlString(dfs::FormatUmask(*target.umask))));
+  return PQresultStatus(result.get()) == PGRES_COMMAND_OK ? OkStatus() : FailedPrecondition(pq::ErrorMessage(connection));
+}
+
 }  // namespace
 
 Parameters ParametersOf(const Target& target) {
@@ -61,15 +88,17 @@ Parameters ParametersOf(const Target& target) {
   }
   if (!IsSet("PGUSER") && !IsSet("PGSERVICE")) parameters.emplace_back("user", LoginName());
   if (!IsSet("PGCONNECT_TIMEOUT")) parameters.emplace_back("connect_timeout", "10");
+  if (SendsUmaskAtStart(target)) {
+    const std::string more = IsSet("PGOPTIONS") ? std::string(" ") + std::getenv("PGOPTIONS") : "";
+    parameters.emplace_back("options", "-c tusk.umask=" + dfs::FormatUmask(*target.umask) + more);
+  }
   if (!target.database.empty()) parameters.emplace_back("dbname", target.database);
   for (const auto& [keyword, value] : {std::pair("host", &target.host), {"port", &target.port}, {"user", &target.user}}) {
     if (!value->empty()) parameters.emplace_back(keyword, *value);
   }
-  const bool elsewhere = !target.host.empty() || IsSet("PGHOST") || IsSet("PGHOSTADDR") || IsSet("PGSERVICE") ||
-                         target.database.find_first_of("=:") != std::string::npos;
   if (!target.password.empty()) parameters.emplace_back("password", target.password);
   if (target.requires_tls && !IsSet("PGSSLMODE")) parameters.emplace_back("sslmode", "require");
-  if (!target.token.empty() && !elsewhere) {
+  if (!target.token.empty() && !LeadsElsewhere(target)) {
     parameters.emplace_back("password", target.token);
     parameters.emplace_back("gssencmode", "disable");  // Otherwise a Kerberos ticket would take the token's place.
     parameters.emplace_back("sslmode", "require");
@@ -88,7 +117,10 @@ Result<ConnectionPointer> Connect(const Target& target) {
   }
   while (true) {
     TUSK_ASSIGN(connection, pq::Connect(parameters, pq::Dbname::kMayBeConnectionString));
-    if (pq::IsConnected(connection.get())) return connection;
+    if (pq::IsConnected(connection.get())) {
+      TUSK_TRY(SetUmaskIfUnsent(target, connection.get()));
+      return connection;
+    }
     if (asked || PQconnectionNeedsPassword(connection.get()) == 0) break;
     asked = true;
     const auto password = AskPassword(PQuser(connection.get()));

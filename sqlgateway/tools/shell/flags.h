@@ -1,6 +1,7 @@
 // The command line of `tusk sql`, without what carries it out. Thread: main.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
@@ -16,6 +17,7 @@ struct Target {
   bool ask_password = false;
   std::string password = {};
   bool requires_tls = false;
+  std::optional<uint16_t> umask = {};  // This is dfs.umask of the configuration.
 };
 
 struct SqlFlags {

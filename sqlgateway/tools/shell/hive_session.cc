@@ -10,13 +10,11 @@
 
 #include "common/base/login_name.h"
 #include "common/base/try.h"
-#include "common/config/usual_file.h"
 #include "common/java/float_text.h"
 #include "common/process/shell_command.h"
 #include "common/text/ascii.h"
 #include "common/text/sql_template.h"
 #include "dfs/client/umask.h"
-#include "dfs/protocol/settings.h"
 #include "sqlgateway/language/hive/parse.h"
 #include "sqlgateway/language/hive/script.h"
 #include "sqlgateway/tools/shell/hive_files.h"
@@ -91,23 +89,16 @@ std::string QuotedCommandWords(std::string_view text) {
   return words;
 }
 
-// Returns dfs.umask of this client's configuration, or nullopt if it has the default value.
-Result<std::optional<std::string>> UmaskOfClient(const SqlFlags& flags) {
-  const config::Config::Sources sources{.file = flags.conf.empty() ? config::UsualFile() : flags.conf,
-                                        .allow_unknown_sections = true};
-  TUSK_ASSIGN(const auto config, config::Config::Load({dfs::kDfsSettings}, sources));
-  const std::string text = config.Get(dfs::kUmask);
-  TUSK_ASSIGN(const uint16_t umask, dfs::ParseUmask(dfs::kUmask.name, text));
-  return umask == dfs::ClientOptions().umask ? std::nullopt : std::optional(text);
-}
-
 }  // namespace
 
 bool HiveSession::Begin() {
   const auto run = [this]() -> Status {
     TUSK_TRY(Send("SET tusk.dialect = hive"));
-    TUSK_ASSIGN(const std::optional<std::string> umask, UmaskOfClient(flags_.connection));
-    if (umask) TUSK_TRY(RunSet("SET " + std::string(dfs::kUmaskProperty) + "=" + *umask, {dfs::kUmaskProperty, *umask}));
+    // Scripts see the client's umask under Hadoop's name.
+    if (const auto bits = flags_.connection.target.umask; bits && *bits != dfs::ClientOptions().umask) {
+      const std::string umask = dfs::FormatUmask(*bits);
+      TUSK_TRY(RunSet("SET " + std::string(dfs::kUmaskProperty) + "=" + umask, {dfs::kUmaskProperty, umask}));
+    }
     for (const auto& [prefix, list] : {std::pair("hivevar:", &flags_.variables), std::pair("hiveconf:", &flags_.settings)}) {
       for (const std::string& pair : *list) {
         const size_t equals = pair.find('=');

@@ -11,6 +11,7 @@
 #include "sqlgateway/server/worker/hive/statements.h"
 #include "sqlgateway/server/worker/nested_tables.h"
 #include "sqlgateway/server/worker/operations/operations.h"
+#include "sqlgateway/server/worker/session_umask.h"
 #include "sqlgateway/storage/files/file_listing.h"
 #include "sqlgateway/storage/files/hive_table.h"
 
@@ -66,7 +67,7 @@ Status CreateExternalTable(Work& work, const hive::CreateTable& create, const Hi
   if (status.ok() && !status->is_directory)
     return Refuse(sqlstate::kInvalidTableDefinition, "the location " + location + " is a file",
                   "Name the directory that has the table's files.");
-  if (const Status made = status.ok() ? OkStatus() : files.Mkdirs(location); !made.ok())
+  if (const Status made = status.ok() ? OkStatus() : MakeDirectoryOfUser(work, location); !made.ok())
     return Refuse(FromStatus(made).code, "cannot create the table's directory: " + made.message(),
                   "Give it a LOCATION that you may write to.");
   if (create.query) {

@@ -5,6 +5,7 @@
 #include "sqlgateway/language/hive/storage.h"
 #include "sqlgateway/server/worker/authorize.h"
 #include "sqlgateway/server/worker/hive/partitions.h"
+#include "sqlgateway/server/worker/session_umask.h"
 #include "sqlgateway/storage/files/hive_table.h"
 
 namespace tusk::sql::worker {
@@ -107,7 +108,7 @@ Status ExternalPartitions::Place(const PartitionKey& key, const std::string& loc
                   "Its rows would be read twice. Rename the directory.");
   }
   TUSK_ASSIGN(const bool exists, work_->catalog.files().Exists(directory));
-  if (!exists) TUSK_TRY(work_->catalog.files().Mkdirs(directory));
+  if (!exists) TUSK_TRY(MakeDirectoryOfUser(*work_, directory));
   Partition& partition = partitions_[key];
   moved_.erase(name);
   for (const std::string& other : partition.directories) moved_[other] = "";
@@ -153,7 +154,7 @@ Status ExternalPartitions::Rename(const PartitionKey& from, const PartitionKey& 
         "Move its files, and run MSCK REPAIR TABLE.");
   }
   TUSK_TRY(CheckOutsideOfTables(*work_, table_->location()));
-  TUSK_TRY(work_->catalog.files().Mkdirs(std::string(dfs::PathParent(root + name))));
+  TUSK_TRY(MakeDirectoryOfUser(*work_, std::string(dfs::PathParent(root + name))));
   changes->Move(root + partition.directories[0], root + name);
   moved_.erase(name);
   work_->Notice("the partition's directory is now " + root + name);

@@ -10,6 +10,7 @@
 #include "sqlgateway/server/worker/hive/hive_table.h"
 #include "sqlgateway/server/worker/marked_commit.h"
 #include "sqlgateway/server/worker/nested_tables.h"
+#include "sqlgateway/server/worker/session_umask.h"
 
 namespace tusk::sql::worker {
 namespace {
@@ -32,17 +33,9 @@ std::string TakeFreeName(const std::string& wanted, std::set<std::string>* taken
   return name;
 }
 
-std::optional<uint16_t> UmaskOfSession(const SessionState& state) {
-  const auto text = hive::SettingValue(HiveSettingsOf(state), dfs::kUmaskProperty);
-  // SET has refused a malformed value.
-  const Result<uint16_t> umask = dfs::ParseUmask(dfs::kUmaskProperty, text.value_or(""));
-  return umask.ok() ? std::optional(*umask) : std::nullopt;
-}
-
 }  // namespace
 
-FileChanges::FileChanges(Work& work)
-    : work_(work), has_earlier_changes_(!work.transaction.empty()), umask_(UmaskOfSession(work.state)) {}
+FileChanges::FileChanges(Work& work) : work_(work), has_earlier_changes_(!work.transaction.empty()) {}
 
 // What is left in `old` may be the only copy of replaced files, if the outcome of the commit is unknown.
 FileChanges::~FileChanges() {
@@ -57,6 +50,7 @@ FileChanges::~FileChanges() {
 Result<std::string> FileChanges::StagingOf(const std::string& root) {
   std::string staging = dfs::JoinDfsPath(root, ".hive-staging-" + work_.id);
   if (std::ranges::count(stagings_, staging) > 0) return staging;
+  TUSK_ASSIGN(umask_, UmaskOfSession(work_.state));
   stagings_.push_back(staging);
   TUSK_TRY(work_.catalog.files().Mkdirs(staging + "/old", true, dfs::DirectoryModeUnder(umask_)));
   return staging;

@@ -57,8 +57,8 @@ class FileChanges {
 
   Work& work_;
   const bool has_earlier_changes_;
-  // If the session has set none, the gateway's applies.
-  const std::optional<uint16_t> umask_;
+  // It is read before anything is staged. If the session has set none, the gateway's applies.
+  std::optional<uint16_t> umask_;
   std::vector<std::string> stagings_, with_removed_files_;
   std::vector<dfs::RenameStep> steps_;
   size_t names_ = 0;

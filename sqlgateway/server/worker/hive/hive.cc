@@ -13,6 +13,7 @@
 #include "sqlgateway/server/worker/listed_rows.h"
 #include "sqlgateway/server/worker/operations/operations.h"
 #include "sqlgateway/server/worker/run_query.h"
+#include "sqlgateway/server/worker/session_umask.h"
 #include "sqlgateway/server/worker/settings.h"
 #include "sqlgateway/values/strings/utf8.h"
 
@@ -23,7 +24,8 @@ namespace {
 constexpr std::pair<std::string_view, const char*> kHiveSettingAliases[] = {{"mapreduce.job.queuename", "tusk.queue"},
                                                                             {"mapred.job.queue.name", "tusk.queue"},
                                                                             {"tez.queue.name", "tusk.queue"},
-                                                                            {"hive.local.time.zone", "timezone"}};
+                                                                            {"hive.local.time.zone", "timezone"},
+                                                                            {dfs::kUmaskProperty, kUmaskSetting}};
 
 Result<Outcome> RunHiveSet(Work& work, const hive::Set& set) {
   std::string name = text::ToLower(set.name);

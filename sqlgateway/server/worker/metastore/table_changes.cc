@@ -5,6 +5,7 @@
 #include "sqlgateway/server/worker/hive/database_attributes.h"
 #include "sqlgateway/server/worker/metastore/operations.h"
 #include "sqlgateway/server/worker/operations/operations.h"
+#include "sqlgateway/server/worker/session_umask.h"
 #include "sqlgateway/storage/files/hive_table.h"
 
 namespace tusk::sql::worker::served {
@@ -32,7 +33,7 @@ Status MoveManagedFiles(Work& work, FileChanges& files, const ServedTable& old, 
                   "cannot move " + from + ", because the table " + other->schema + "." + other->name + " uses it too");
   TUSK_ASSIGN(const bool is_taken, work.catalog.files().Exists(to));
   if (is_taken) return Refuse(sqlstate::kDuplicateTable, "cannot move the table's files to " + to + ", which already exists");
-  TUSK_TRY(work.catalog.files().Mkdirs(std::string(dfs::PathParent(to))));
+  TUSK_TRY(MakeDirectoryOfUser(work, std::string(dfs::PathParent(to))));
   catalog::Definition definition = *table.relation.definition;
   definition.location = to;
   for (auto& [name, value] : definition.options) {

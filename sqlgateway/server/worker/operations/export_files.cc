@@ -17,6 +17,7 @@
 #include "sqlgateway/language/dialect/result_columns.h"
 #include "sqlgateway/server/worker/operations/copy_files.h"
 #include "sqlgateway/server/worker/run_query.h"
+#include "sqlgateway/server/worker/session_umask.h"
 #include "sqlgateway/storage/files/export_options.h"
 
 namespace tusk::sql::worker {
@@ -25,6 +26,9 @@ namespace {
 constexpr std::string_view kExportScheme = "dfs://";
 // The NameNode renames so many paths in one step.
 constexpr size_t kMaxExportRenames = 1000;
+// The engine writes with the gateway's umask, so its files are kept from others until they have the session's. A default ACL
+// takes the place of any umask.
+constexpr dfs::NewMode kExportScratchMode{0700, 0777};
 
 Sql SqlStringList(const std::vector<std::string>& items) {
   std::string list;
@@ -127,9 +131,12 @@ class FileExport {
   ~FileExport() { static_cast<void>(fs_.Delete(scratch_, true, dfs::Trash::kSkip)); }
 
   Result<uint64_t> WriteFile(const ExportPlan& plan) {
-    const std::string to = FormatSql(" TO {} ({})", SqlString(std::string(kExportScheme) + scratch_), RawSql(plan.options));
+    TUSK_TRY(MakeScratch());
+    const std::string rows = scratch_ + "/rows";
+    const std::string to = FormatSql(" TO {} ({})", SqlString(std::string(kExportScheme) + rows), RawSql(plan.options));
     TUSK_ASSIGN(const auto report, warehouse::ReadAllRows(work_, "COPY (" + plan.select + ")" + to));
-    TUSK_TRY(fs_.Rename(scratch_, path_, dfs::Existing::kReplace));
+    TUSK_ASSIGN(const std::string ready, ApplyUmask(rows));
+    TUSK_TRY(fs_.Rename(ready, path_, dfs::Existing::kReplace));
     return std::strtoull(report.at(0).at(0).value_or("0").c_str(), nullptr, 10);
   }
 
@@ -137,12 +144,10 @@ class FileExport {
     TUSK_TRY(CheckIsEmpty());
     const std::string attempts = scratch_ + "/attempts", result = scratch_ + "/result";
     TUSK_ASSIGN(const bool exists, fs_.Exists(path_));
-    if (exists) {
-      TUSK_TRY(fs_.Mkdirs(scratch_));
-      TUSK_TRY(dfs::CopyDirectoryAttributes(fs_, path_, scratch_));
-    }
-    TUSK_TRY(fs_.Mkdirs(attempts));
-    TUSK_TRY(fs_.Mkdirs(result));
+    TUSK_TRY(MakeScratch());
+    if (exists) TUSK_TRY(dfs::CopyDirectoryAttributes(fs_, path_, scratch_));
+    TUSK_TRY(fs_.Mkdirs(attempts, false, kExportScratchMode));
+    TUSK_TRY(fs_.Mkdirs(result, false, kExportScratchMode));
     TUSK_ASSIGN(const Running running, RunQuery(work_, plan.select, DestinationOfTasks(plan, options, attempts)));
     // Failed and speculative attempts leave files too, so only those that the result names are published.
     uint64_t rows = 0;
@@ -163,13 +168,27 @@ class FileExport {
       }
     }
     TUSK_TRY(dfs::WriteWholeFile(fs_, result + "/_SUCCESS", "", {}));
-    const Status published = exists ? FillDirectory(result) : fs_.Rename(result, path_, dfs::Existing::kReplace);
+    TUSK_ASSIGN(const std::string ready, ApplyUmask(result));
+    const Status published = exists ? FillDirectory(ready) : fs_.Rename(ready, path_, dfs::Existing::kReplace);
     if (published.code() == Code::kNotEmpty || published.code() == Code::kAlreadyExists) return NotEmpty();
     TUSK_TRY(published);
     return rows;
   }
 
  private:
+  Status MakeScratch() {
+    TUSK_TRY(MakeDirectoryOfUser(work_, std::string(dfs::PathParent(scratch_))));
+    return fs_.Mkdirs(scratch_, false, kExportScratchMode);
+  }
+
+  // Gives everything at `staged` the modes that the session's user would have given it, and returns its new path.
+  Result<std::string> ApplyUmask(const std::string& staged) {
+    TUSK_ASSIGN(const std::optional<uint16_t> umask, UmaskOfSession(work_.state));
+    std::string ready = scratch_ + "/ready";
+    TUSK_TRY(fs_.RenameAll({{.from = staged, .to = ready, .inherits = true, .umask = umask}}));
+    return ready;
+  }
+
   static std::string DestinationOfTasks(const ExportPlan& plan, const files::ExportOptions& options,
                                         const std::string& directory) {
     std::string url = std::string(kExportScheme) + directory,
