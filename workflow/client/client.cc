@@ -8,6 +8,7 @@
 #include "common/rpc/leader_client.h"
 #include "common/runtime/loop_thread.h"
 #include "dfs/client/file_system.h"
+#include "dfs/client/umask.h"
 #include "dfs/protocol/path.h"
 #include "dfs/protocol/settings.h"
 #include "workflow/client/run_files.h"
@@ -110,6 +111,8 @@ struct Client::Impl {
   LoopThread loop;
   rpc::Client client;
   const rpc::LeaderClient leader;
+  // It is empty if the client's configuration leaves dfs.umask alone.
+  std::string umask;
 };
 
 Client::Client(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
@@ -121,17 +124,21 @@ Result<std::unique_ptr<Client>> Client::Connect(const config::Config& config) {
   TUSK_ASSIGN(const auto options, dfs::ClientOptions::FromConfig(config));
   TUSK_ASSIGN(auto files, dfs::FileSystem::Connect(options));
   std::string user = config.Get(dfs::kClientUser).empty() ? LoginName() : config.Get(dfs::kClientUser);
-  return std::unique_ptr<Client>(new Client(std::make_unique<Impl>(*std::move(addresses), std::move(user), std::move(files))));
+  auto impl = std::make_unique<Impl>(*std::move(addresses), std::move(user), std::move(files));
+  if (options.umask != dfs::ClientOptions().umask) impl->umask = dfs::FormatUmask(options.umask);
+  return std::unique_ptr<Client>(new Client(std::move(impl)));
 }
 
 const std::string& Client::user() const { return impl_->user; }
 
 Result<std::string> Client::Add(const FlowSource& source, const AddOptions& options, std::optional<int64_t> run_at_s) {
+  Properties files = source.files;
+  if (!impl_->umask.empty()) files[kUmaskEntry] = impl_->umask;
   TUSK_ASSIGN(const auto reply, impl_->Call(kAddFlow, [&](wire::AddRequest::Builder request) {
     request.setUser(user());
     request.setFormat(source.format);
     request.setMain(source.main);
-    FillProperties(source.files, request.initFiles(CountOf(source.files)));
+    FillProperties(files, request.initFiles(CountOf(files)));
     FillProperties(source.properties, request.initProperties(CountOf(source.properties)));
     request.setName(options.name);
     request.setReplace(options.replace);

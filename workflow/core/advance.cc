@@ -259,7 +259,8 @@ std::optional<int64_t> Scheduler::Impl::AdvanceRun(LiveFlow& live, Run& run, int
                       .owner = live.record->owner,
                       .flow = revision.flow,
                       .run = copy,
-                      .step = index});
+                      .step = index,
+                      .umask = revision.umask});
   }
   if (!all_ended) return next_ms;
   if (run.ending) {

@@ -121,7 +121,8 @@ ReadRevision Scheduler::Impl::Read(const FlowSource& source) const {
   if (!flow.ok()) return {.error = flow.status()};
   Result<std::vector<size_t>> sorted = SortSteps((*flow)->steps);
   if (!sorted.ok()) return {.error = sorted.status()};
-  return {.flow = std::move(*flow), .sorted = std::move(*sorted)};
+  const auto umask = source.files.find(kUmaskEntry);
+  return {.flow = std::move(*flow), .sorted = std::move(*sorted), .umask = umask == source.files.end() ? "" : umask->second};
 }
 
 void Scheduler::Impl::Recover(const std::string& name, FlowRecord& record) {

@@ -45,6 +45,7 @@ struct Order {
   FlowPtr flow{};                    // It is null in kUnwatch.
   std::shared_ptr<const Run> run{};  // A copy for RunContext. It is null in kUnwatch.
   size_t step = 0;                   // An index into both flow->steps and run->steps.
+  std::string umask{};               // See kUmaskEntry. It may be empty.
 };
 
 struct Output {

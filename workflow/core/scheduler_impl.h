@@ -21,6 +21,7 @@ struct ReadRevision {
   FlowPtr flow{};  // It is null if there is an error.
   Status error{};
   std::vector<size_t> sorted{};
+  std::string umask{};
 };
 
 // Indexes of one flow's record. None of this is stored.

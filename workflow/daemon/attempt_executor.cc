@@ -143,6 +143,7 @@ class AttemptExecution : public std::enable_shared_from_this<AttemptExecution> {
     task.action.environment["TUSK_SCHEDULER_ADDRESS"] = config.Get(kSchedulerAddress);
     // Commands and SQL sessions are in the flow's zone, unless the step sets these itself.
     for (const char* const name : {"TZ", "PGTZ"}) task.action.environment.emplace(name, order_.flow->options.zone->name());
+    if (!order_.umask.empty()) task.action.environment.emplace("TUSK_DFS_UMASK", order_.umask);
     return cluster_.jobs.Submit(token_,
                                 {JobName(), order_.owner, action_->queue, paths_.result, std::move(binary), ArgumentsOf(task)});
   }

@@ -21,6 +21,9 @@ namespace tusk::flow {
 inline constexpr size_t kMaxSteps = 1000;
 inline constexpr size_t kMaxSourceBytes = 4 << 20;
 
+// This entry of FlowSource::files has the umask of whoever added the flow. Without it, steps use that of the cluster's settings.
+inline constexpr const char* kUmaskEntry = ":umask";
+
 struct FlowSource {
   std::string format{};  // "toml", or one of the Oozie front end.
   std::string main{};    // The key in `files` at which reading begins.
