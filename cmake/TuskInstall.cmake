@@ -15,6 +15,7 @@ set(tusk_headers
   common/compress/decoder.h common/compress/encoder.h common/compress/format.h
   common/config/config.h common/config/setting.h
   common/net/endpoint.h
+  common/security/settings.h
   common/seqfile/sequence_parser.h common/seqfile/writable.h
   common/storage/disk.h common/storage/key_value_store.h common/storage/temporary_files.h
   dfs/client/admin.h dfs/client/atomic_file.h dfs/client/file_system.h

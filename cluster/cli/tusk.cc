@@ -54,6 +54,7 @@
 #include "common/observe/logging.h"
 #include "common/process/installation.h"
 #include "common/process/spawn.h"
+#include "common/security/client_credentials.h"
 #include "common/security/token_follower.h"
 #include "common/security/use_security.h"
 #include "common/text/ascii.h"
@@ -374,6 +375,7 @@ int Run(Command command, GenericOptions options, const std::vector<std::string>&
     return cli::kExitUsage;
   }
   if (!command.daemon) observe::InitLogging({.component = command.name});
+  security::ChooseCredentialsExplicitly();
   const bool connects = command.name != "security" && command.name != "login";
   if (const Status secured = connects ? security::Use(*config) : OkStatus(); !secured.ok()) {
     // What is wrong with the settings is seen with those that show them.

@@ -7,21 +7,20 @@
 #include <cstdlib>
 #include <utility>
 
+#include "common/base/published.h"
+
 namespace tusk {
 
 namespace {
 
-std::string& GivenName() {
-  static auto* const name = new std::string;  // asked for until the last thread has ended
-  return *name;
-}
+constinit Published<std::string> given_login_name;
 
 }  // namespace
 
-void SetLoginName(std::string name) { GivenName() = std::move(name); }
+void SetLoginName(std::string name) { given_login_name.Set(std::move(name)); }
 
 std::string LoginName() {
-  if (!GivenName().empty()) return GivenName();
+  if (const std::string* const given = given_login_name.Get(); given != nullptr && !given->empty()) return *given;
   std::array<char, 4096> memory;
   passwd entry{};
   passwd* found = nullptr;

@@ -11,6 +11,7 @@
 #include "common/base/try.h"
 #include "common/config/toml_file.h"
 #include "common/config/value_text.h"
+#include "common/security/settings.h"
 #include "common/text/ascii.h"
 
 namespace tusk::config {
@@ -154,7 +155,10 @@ Status Config::LoadFile(const std::string& file, bool allow_unknown_sections) {
 }
 
 Result<Config> Config::Load(const Schema& schema, const Sources& sources) {
-  Config config = Defaults(schema);
+  // A client must not skip the credentials that the cluster asks for, whichever settings it has named.
+  Schema known = schema;
+  if (sources.allow_unknown_sections) known.emplace_back(security::kSecuritySettings);
+  Config config = Defaults(known);
   if (!sources.file.empty()) {
     TUSK_ASSIGN(const std::string profile, IncludedFile(sources.file));
     if (!profile.empty()) {

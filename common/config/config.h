@@ -3,7 +3,7 @@
 //
 // Errors: an unknown key, a wrong type or a value out of range is kInvalidArgument and names the file, the line, the key, and the
 //         nearest known key; so is a file that cannot be read or parsed. Whole sections that this program does not know are
-//         allowed only with allow_unknown_sections (job binaries read the cluster's file).
+//         allowed only with allow_unknown_sections (job binaries read the cluster's file), which also adds [security] to the schema.
 // Thread: immutable after Load; share freely.
 #pragma once
 

@@ -1,6 +1,6 @@
 // Lets a process make new connections with newer credentials than those with which it has started.
 //
-// Thread: call it before other threads exist. `newest` is called on any, and returns null until there are such credentials.
+// Thread: any. `newest` is called on any thread too, and returns null until there are such credentials.
 #pragma once
 
 #include <functional>

@@ -14,6 +14,7 @@
 #include <new>
 #include <utility>
 
+#include "common/base/published.h"
 #include "common/base/try.h"
 #include "common/net/authority.h"
 #include "common/net/renewed_credentials.h"
@@ -30,9 +31,12 @@ constexpr char kCiphers[] = "TLS_AES_128_GCM_SHA256:TLS_CHACHA20_POLY1305_SHA256
 constexpr unsigned char kAes128GcmSha256[] = {0x13, 0x01};
 constexpr int kSecurityIndex = 0;  // that of SSL_CTX_set_app_data
 
-std::shared_ptr<const WireSecurity>& Slot() {
-  static auto* const slot = new std::shared_ptr<const WireSecurity>;  // connections may outlive static objects
-  return *slot;
+constinit Published<std::shared_ptr<const WireSecurity>> process_security;
+constinit Published<std::function<std::shared_ptr<const WireSecurity>()>> credential_renewal;
+
+std::shared_ptr<const WireSecurity> Slot() {
+  const auto* const security = process_security.Get();
+  return security == nullptr ? nullptr : *security;
 }
 
 thread_local const std::shared_ptr<const WireSecurity>* scoped_security = nullptr;
@@ -227,11 +231,6 @@ WireSecurity::~WireSecurity() = default;
 
 namespace {
 
-auto& RenewalSlot() {
-  static auto* const newest = new std::function<std::shared_ptr<const WireSecurity>()>;
-  return *newest;
-}
-
 std::shared_ptr<const WireSecurity> ClientCredentials() {
   if (scoped_security != nullptr) return *scoped_security;
   const std::shared_ptr<const WireSecurity> renewed = RenewedCredentials();
@@ -240,16 +239,24 @@ std::shared_ptr<const WireSecurity> ClientCredentials() {
 
 }  // namespace
 
-std::shared_ptr<const WireSecurity> RenewedCredentials() { return RenewalSlot() ? RenewalSlot()() : nullptr; }
-
-void UseRenewedCredentials(std::function<std::shared_ptr<const WireSecurity>()> newest) { RenewalSlot() = std::move(newest); }
-
-void WireSecurity::Use(std::shared_ptr<const WireSecurity> security) {
-  Slot() = std::move(security);
-  RenewalSlot() = nullptr;
+std::shared_ptr<const WireSecurity> RenewedCredentials() {
+  const auto* const newest = credential_renewal.Get();
+  return newest != nullptr && *newest ? (*newest)() : nullptr;
 }
 
-const WireSecurity* WireSecurity::InUse() { return Slot().get(); }
+void UseRenewedCredentials(std::function<std::shared_ptr<const WireSecurity>()> newest) {
+  credential_renewal.Set(std::move(newest));
+}
+
+void WireSecurity::Use(std::shared_ptr<const WireSecurity> security) {
+  credential_renewal.Set(nullptr);
+  process_security.Set(std::move(security));
+}
+
+const WireSecurity* WireSecurity::InUse() {
+  const auto* const security = process_security.Get();
+  return security == nullptr ? nullptr : security->get();
+}
 
 ScopedCredentials::ScopedCredentials(std::shared_ptr<const WireSecurity> security)
     : security_(std::move(security)), outer_(std::exchange(scoped_security, &security_)) {}

@@ -6,7 +6,7 @@
 //
 // TLS 1.3 alone. Who has the cluster's secret, or a token that follows from it, proves it as a pre-shared key; who has a
 // certificate of the cluster's authority shows that. A server takes what it can check.
-// Thread: Use before other threads exist; the rest from any.
+// Thread: any. What has once been in use is never destroyed, so the result of InUse stays valid.
 #pragma once
 
 #include <array>

@@ -2,7 +2,7 @@
 
 #include "common/base/try.h"
 #include "common/config/usual_file.h"
-#include "common/security/use_security.h"
+#include "common/security/client_credentials.h"
 #include "dfs/protocol/nameservice.h"
 #include "dfs/protocol/settings.h"
 
@@ -15,7 +15,9 @@ Result<config::Config> LoadSettings(const NamedTexts& program) {
   TUSK_ASSIGN(const NamedTexts settings, SettingsOfProperties(program, {kDfsSettings}));
   TUSK_ASSIGN(sources.flags, ResolveHadoopNames(settings, program));
   TUSK_TRY(ResolveOwnName(&sources));
-  return security::LoadAndUse({kDfsSettings}, sources);
+  TUSK_ASSIGN(config::Config config, config::Config::Load({kDfsSettings}, sources));
+  TUSK_TRY(security::UseClientCredentials(config));
+  return config;
 }
 
 }  // namespace tusk::dfs::capi

@@ -40,5 +40,5 @@ tusk_library(dfs_client
     whole_file.cc
   ALONE  # planted bugs take the place of functions of these (tests/faults/simulation), which the linker can do between objects only
     packet_window.cc
-  DEPS tusk::common_base tusk::common_config tusk::common_net tusk::common_rpc tusk::common_runtime tusk::common_storage
+  DEPS tusk::common_base tusk::common_config tusk::common_net tusk::common_rpc tusk::common_runtime tusk::common_security tusk::common_storage
        tusk::dfs_protocol)

@@ -4,6 +4,7 @@
 #include "common/base/login_name.h"
 #include "common/base/try.h"
 #include "common/rpc/leader_client.h"
+#include "common/security/client_credentials.h"
 #include "dfs/client/file_system.h"
 #include "dfs/client/umask.h"
 #include "dfs/client/uri.h"
@@ -53,6 +54,7 @@ Result<std::string> AbsolutePath(const FileSystem& fs, std::string_view word) {
 }
 
 Result<ClientOptions> ClientOptions::FromConfig(const config::Config& config) {
+  TUSK_TRY(security::UseClientCredentials(config));
   ClientOptions options;
   const auto namenodes = rpc::ParseAddressList(config.Get(kNameNodeAddress), kNameNodePort);
   if (!namenodes.ok()) return namenodes.status().WithContext(std::string(kNameNodeAddress.name));

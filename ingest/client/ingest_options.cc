@@ -4,6 +4,7 @@
 #include "common/base/try.h"
 #include "common/config/usual_file.h"
 #include "common/rpc/leader_client.h"
+#include "common/security/client_credentials.h"
 #include "common/security/settings.h"
 #include "common/security/use_security.h"
 #include "dfs/protocol/settings.h"
@@ -19,6 +20,7 @@ constexpr char kSystemAuthorities[] = "/etc/ssl/certs/ca-certificates.crt";
 }  // namespace
 
 Result<IngestOptions> IngestOptions::FromConfig(const config::Config& config) {
+  TUSK_TRY(security::UseClientCredentials(config));
   IngestOptions options;
   TUSK_ASSIGN(const auto servers, rpc::ParseAddressList(config.Get(kIngestAddress), options.address.port));
   options.address = servers.front();
@@ -40,7 +42,7 @@ Result<IngestOptions> IngestOptions::FromConfig(const config::Config& config) {
 }
 
 Result<IngestOptions> IngestOptions::FromEnvironment() {
-  TUSK_ASSIGN(const auto config, security::LoadAndUse({dfs::kDfsSettings, kSqlSettings, kIngestSettings},
+  TUSK_ASSIGN(const auto config, config::Config::Load({dfs::kDfsSettings, kSqlSettings, kIngestSettings},
                                                       {.file = config::UsualFile(), .allow_unknown_sections = true}));
   return FromConfig(config);
 }

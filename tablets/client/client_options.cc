@@ -2,10 +2,7 @@
 
 #include "common/base/try.h"
 #include "common/config/usual_file.h"
-#include "common/net/wire_security.h"
 #include "common/rpc/leader_client.h"
-#include "common/security/settings.h"
-#include "common/security/use_security.h"
 #include "dfs/protocol/settings.h"
 #include "tablets/protocol/settings.h"
 
@@ -23,10 +20,8 @@ Result<ClientOptions> ClientOptions::FromConfig(const config::Config& config, co
 }
 
 Result<ClientOptions> ClientOptions::FromEnvironment(const std::string& user) {
-  TUSK_ASSIGN(const config::Config config, config::Config::Load({kTabletSettings, dfs::kDfsSettings, security::kSecuritySettings},
+  TUSK_ASSIGN(const config::Config config, config::Config::Load({kTabletSettings, dfs::kDfsSettings},
                                                                 {.file = config::UsualFile(), .allow_unknown_sections = true}));
-  // A task is secured already, and its other threads use that state.
-  if (net::WireSecurity::InUse() == nullptr) TUSK_TRY(security::Use(config));
   return FromConfig(config, user);
 }
 

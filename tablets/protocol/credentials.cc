@@ -3,6 +3,7 @@
 #include "common/base/login_name.h"
 #include "common/base/try.h"
 #include "common/net/wire_security.h"
+#include "common/security/client_credentials.h"
 #include "common/security/settings.h"
 #include "common/security/use_security.h"
 #include "common/storage/disk.h"
@@ -11,6 +12,7 @@
 namespace tusk::tablets {
 
 Result<Credentials> Credentials::FromConfig(const config::Config& config, const std::string& user) {
+  TUSK_TRY(security::UseClientCredentials(config));
   const std::string named = user.empty() ? config.Get(dfs::kClientUser) : user;
   Credentials credentials{.user = named.empty() ? LoginName() : named};
   const net::WireSecurity* const in_use = net::WireSecurity::InUse();
