@@ -10,6 +10,7 @@
 #include "common/base/clock.h"
 #include "common/base/try.h"
 #include "common/cli/command_line.h"
+#include "common/storage/private_files.h"
 #include "dfs/protocol/user_path.h"
 
 namespace tusk::cluster {
@@ -60,7 +61,7 @@ Status TakeBackup(const config::Config& config, const std::string& given, const 
   const std::string directory = path.has_filename() ? path : path.parent_path();
   storage::Disk& disk = storage::Disk::Posix();
   // A backup has every file name, every job's environment and every znode.
-  ::umask(S_IRWXG | S_IRWXO);
+  storage::NarrowUmask();
   TUSK_TRY(CreateBackupDirectory(disk, directory));
   const Result<std::string> report = WriteBackup(disk, config, directory, parts);
   if (!report.ok()) {

@@ -12,6 +12,7 @@
 #include "common/base/time_text.h"
 #include "common/base/try.h"
 #include "common/cli/command_line.h"
+#include "common/storage/private_files.h"
 #include "dfs/protocol/user_path.h"
 
 namespace tusk::cluster {
@@ -85,7 +86,7 @@ Status RestoreVerified(const config::Config& config, VerifiedBackup verified) {
   for (VerifiedPart& one : verified.parts) {
     TUSK_ASSIGN(one.directory, FindRestoreTarget(one.part->role, one.part->directory(config), one.part->addresses(config)));
   }
-  ::umask(S_IRWXG | S_IRWXO);
+  storage::NarrowUmask();
   for (const VerifiedPart& one : verified.parts) {
     const std::string title(one.part->role.title);
     TUSK_TRY(one.part->restore(one.path, one.small_files, one.directory, now_ms).WithContext("cannot restore the " + title));

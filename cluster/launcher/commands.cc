@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -33,6 +34,7 @@
 #include "common/process/installation.h"
 #include "common/process/spawn.h"
 #include "common/security/make_files.h"
+#include "common/storage/private_files.h"
 #include "dfs/protocol/user_path.h"
 
 namespace tusk::cluster {
@@ -215,6 +217,8 @@ int Start(const Flags& flags) {
              process.role != "tasktracker";
     });
   }
+  // Whoever could change the configuration could run programs as the cluster's owner.
+  storage::NarrowUmask(S_IWGRP | S_IWOTH);
   std::filesystem::create_directories(flags.directory, error);
   if (error) return cli::Fail(kProgram, IoError("cannot make the folder " + flags.directory + ": " + error.message()));
   const auto plan_growth = [&](int masters) {
@@ -243,7 +247,7 @@ int Start(const Flags& flags) {
     ::setsid();
     if (const pid_t supervisor_pid = ::fork(); supervisor_pid != 0) ::_exit(supervisor_pid < 0 ? 1 : 0);
     const int null = ::open("/dev/null", O_RDWR);
-    const int log = ::open((flags.directory + "/supervisor.log").c_str(), O_WRONLY | O_CREAT | O_APPEND, 0644);
+    const int log = ::open((flags.directory + "/supervisor.log").c_str(), O_WRONLY | O_CREAT | O_APPEND, 0600);
     ::dup2(null, STDIN_FILENO);
     ::dup2(log >= 0 ? log : null, STDOUT_FILENO);
     const Status status = RunSupervisor(supervisor, *layout, [&](const Status& ready) {

@@ -15,7 +15,7 @@ namespace tusk::cluster {
 
 Result<pid_t> Process::Start(const std::string& binary, const std::vector<std::string>& arguments, const std::string& log_file) {
   if (::access(binary.c_str(), X_OK) != 0) return FromErrno(errno, "cannot execute " + binary);
-  const int log = ::open(log_file.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0644);
+  const int log = ::open(log_file.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
   if (log < 0) return FromErrno(errno, "cannot open the log file " + log_file);
   const net::Descriptor log_owner(log);
   process::SpawnOptions options{.arguments = {binary},

@@ -25,6 +25,7 @@
 #include "common/net/message_stream.h"
 #include "common/process/file_limit.h"
 #include "common/storage/disk.h"
+#include "common/storage/private_files.h"
 
 namespace tusk::cluster {
 namespace {
@@ -109,8 +110,20 @@ class Supervisor {
   FileDescriptor lock_, signals_, listener_;
 };
 
+// The cluster's directory itself stays open, because admitted accounts read the configuration in it.
+Status MakeClusterDirectories(const std::string& directory) {
+  TUSK_TRY(storage::MakePrivateDirectory(directory + "/logs", {.closed = {"*.log", "*.log.[0-9]*"}}));
+  const Status closed = storage::CloseToOthers(directory + "/supervisor.log");
+  if (closed.code() != Code::kNotFound) TUSK_TRY(closed);
+  // The sockets for short-circuit reads lie below the nodes' directories.
+  return storage::MakePrivateDirectory(directory + "/data",
+                                       {.closed = {".*.marker", "alertmanager", "console", "coordinator", "ingest", "jobtracker*",
+                                                   "namenode*", "prometheus", "s3gateway", "scheduler*", "sqlgateway"},
+                                        .for_group = {"node[0-9]*"}});
+}
+
 Status Supervisor::Claim() {
-  TUSK_TRY(storage::Disk::Posix().CreateDirectories(options_.directory + "/logs"));
+  TUSK_TRY(MakeClusterDirectories(options_.directory));
   const std::string lock_path = options_.directory + "/supervisor.lock";
   lock_ = FileDescriptor(::open(lock_path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0644));
   if (lock_.get() < 0) return FromErrno(errno, "cannot open " + lock_path);

@@ -7,6 +7,8 @@
 #include <cerrno>
 #include <cstdio>
 
+#include "common/storage/private_files.h"
+
 namespace tusk::observe {
 
 bool WriteFully(int fd, std::string_view bytes) {
@@ -28,11 +30,15 @@ bool LogFile::Open(const std::string& path, uint64_t limit_bytes, uint32_t older
   path_ = path;
   limit_bytes_ = limit_bytes;
   older_files_ = older_files;
+  // Files that exist may be open to other accounts. The first older file that is missing ends the search.
+  static_cast<void>(storage::CloseToOthers(path));
+  for (uint32_t age = 1; storage::CloseToOthers(path + "." + std::to_string(age)).ok(); ++age) {
+  }
   return Reopen();
 }
 
 bool LogFile::Reopen() {
-  const int fd = open(path_.c_str(), O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0644);
+  const int fd = open(path_.c_str(), O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0600);
   if (fd < 0) return false;
   if (fd_ >= 0) close(fd_);
   fd_ = fd;

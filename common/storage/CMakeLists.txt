@@ -11,4 +11,5 @@ tusk_library(common_storage
   ALONE  # the simulation puts functions of its own in place of these, which the linker can do between objects only
     crc32c.cc
     posix_disk.cc
+    private_files.cc
   DEPS tusk::common_base leveldb::leveldb PkgConfig::isal)

@@ -164,7 +164,7 @@ class PosixDisk final : public Disk {
       return O_RDONLY;
     }();
     int fd;
-    do fd = ::open(path.c_str(), flags | O_CLOEXEC, 0644);
+    do fd = ::open(path.c_str(), flags | O_CLOEXEC, 0666);
     while (fd < 0 && errno == EINTR);
     if (fd < 0) return Failed("open", path, errno);
     auto file = std::make_unique<PosixFile>(fd, path, mode != OpenMode::kRead);
@@ -175,7 +175,7 @@ class PosixDisk final : public Disk {
   }
 
   Status CreateDirectories(const std::string& path) override {
-    if (::mkdir(path.c_str(), 0755) == 0) return SyncDirectory(ParentPath(path));
+    if (::mkdir(path.c_str(), 0777) == 0) return SyncDirectory(ParentPath(path));
     if (errno == EEXIST) {
       TUSK_ASSIGN(const FileInfo info, Stat(path));
       return info.is_directory ? OkStatus() : Failed("create folder", path, ENOTDIR);
@@ -187,7 +187,7 @@ class PosixDisk final : public Disk {
     if (first.ends_with(':') && ::access(first.c_str(), F_OK) != 0)
       return InvalidArgument("cannot create folder " + path + ": it is a URI; write a path of this machine, such as /data");
     TUSK_TRY(CreateDirectories(parent));
-    if (::mkdir(path.c_str(), 0755) != 0 && errno != EEXIST) return Failed("create folder", path, errno);
+    if (::mkdir(path.c_str(), 0777) != 0 && errno != EEXIST) return Failed("create folder", path, errno);
     return SyncDirectory(parent);
   }
 

@@ -9,6 +9,7 @@
 #include "common/base/clock.h"
 #include "common/base/try.h"
 #include "common/rpc/leader_client.h"
+#include "common/storage/private_files.h"
 #include "coordination/command/backup.h"
 #include "coordination/command/member_command.h"
 #include "coordination/protocol/settings.h"
@@ -91,7 +92,7 @@ void AddBackupCommands(CLI::App& app, const std::string& secret, const std::func
   backup->add_option("--from", *directory,
                      "The folder of a coordinator that is stopped, instead of the running group: when the majority is lost");
   backup->callback([choose, choose_alone, secret, file, directory] {
-    ::umask(S_IRWXG | S_IRWXO);  // The file has every znode, whatever its ACL says.
+    storage::NarrowUmask();  // The file has every znode, whatever its ACL says.
     if (directory->empty()) return choose([secret, file](Client& client) { return Backup(client, secret, *file); });
     choose_alone([file, directory] { return BackUpStopped(*directory, *file); });
   });

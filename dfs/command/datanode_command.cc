@@ -5,6 +5,7 @@
 #include "common/cli/daemon.h"
 #include "common/observe/logging.h"
 #include "common/observe/settings.h"
+#include "common/storage/private_files.h"
 #include "dfs/command/commands.h"
 #include "dfs/datanode/datanode.h"
 #include "dfs/protocol/settings.h"
@@ -18,6 +19,7 @@ int RunDataNode(const config::Config& config) {
                         .json = config.Get(observe::kLogFormat) == "json",
                         .verbose = true});
   observe::SetLogLevel(static_cast<int>(config.Get(observe::kLogLevel)));
+  storage::NarrowUmask();
   return cli::RunDaemon("tusk datanode", [&]() -> Result<std::function<void()>> {
     // As a signal from outside would: RunDaemon waits for one.
     TUSK_ASSIGN(std::shared_ptr<DataNode> datanode, DataNode::Start(config, [] { ::kill(::getpid(), SIGTERM); }));

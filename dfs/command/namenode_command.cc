@@ -7,6 +7,7 @@
 #include "common/observe/daemon_settings.h"
 #include "common/observe/logging.h"
 #include "common/observe/settings.h"
+#include "common/storage/private_files.h"
 #include "dfs/command/commands.h"
 #include "dfs/namenode/namenode.h"
 #include "dfs/namenode/storage_folder.h"
@@ -23,6 +24,7 @@ int RunNameNode(const config::Config& config) {
                         .json = config.Get(observe::kLogFormat) == "json",
                         .verbose = true});
   observe::SetLogLevel(static_cast<int>(config.Get(observe::kLogLevel)));
+  storage::NarrowUmask();
   return cli::RunDaemon("tusk namenode", [&]() -> Result<std::function<void()>> {
     std::shared_ptr<webhdfs::Gateway> gateway;
     const auto add_pages = [&](http::HttpServer& server, const config::LiveSettings& settings) {
@@ -40,6 +42,8 @@ int RunNameNode(const config::Config& config) {
     options.cancelled = cli::IsAskedToStop;
     // With peers, a directory that was lost is filled from them.
     if (found || config.Get(kNameNodeAddress).find(',') == std::string::npos) TUSK_TRY(options.may_start_empty);
+    TUSK_TRY(storage::MakePrivateDirectory(directory, {.closed = {"audit.log*", "group", "identity", "image", "issued_tokens",
+                                                                  "live.toml", "lock", "log", "state", "state.*", "tokens"}}));
     TUSK_ASSIGN(std::shared_ptr<NameNode> namenode, NameNode::StartWith(config, options));
     marker.Record(namenode->cluster_id());
     return std::function<void()>([namenode, gateway] {

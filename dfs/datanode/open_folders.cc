@@ -8,6 +8,7 @@
 #include <sstream>
 
 #include "common/base/try.h"
+#include "common/storage/private_files.h"
 #include "common/text/ascii.h"
 #include "dfs/protocol/settings.h"
 
@@ -64,7 +65,11 @@ Status AskForWritableDirectory(const Status& failure) {
 }
 
 Result<FolderLock> CreateAndLock(const std::string& directory) {
-  TUSK_TRY(AskForWritableDirectory(storage::Disk::Posix().CreateDirectories(directory)));
+  // The DataNode's group may reach the socket for short-circuit reads.
+  const storage::OwnEntries entries{.closed = {"directories", "epoch", "finalized", "generation", "identity", "journal", "lock",
+                                               "new-disk", "packed", "probe", "rbw", "recycled", "repaired", "scrub"},
+                                    .for_group = {"local.sock"}};
+  TUSK_TRY(AskForWritableDirectory(storage::MakePrivateDirectory(directory, entries)));
   auto lock = FolderLock::Take(directory);
   if (lock.ok() || lock.status().code() == Code::kAlreadyExists) return lock;
   return AskForWritableDirectory(lock.status());

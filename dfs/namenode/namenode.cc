@@ -1,7 +1,6 @@
 #include "dfs/namenode/namenode.h"
 
 #include <glog/logging.h>
-#include <sys/stat.h>
 
 #include <algorithm>
 #include <atomic>
@@ -108,10 +107,6 @@ struct NameNode::Impl {
     replication.confirm_lead = [this] { return member->ConfirmLead(); };
     replication.publish = [this](uint64_t term) { return PublishTokens(term); };
     TUSK_ASSIGN(token_registry, security::TokenRegistry::Open(folder->directory(), *server, std::move(replication)));
-    // The key that signs the tokens of jobs is replicated, and so it is also in the log, the applied state and the images.
-    if (token_registry && token_registry->holds_key() && ::chmod(folder->directory().c_str(), S_IRWXU) != 0) {
-      return FromErrno(errno, "cannot close " + folder->directory() + " to other users");
-    }
     return OkStatus();
   }
 

@@ -16,16 +16,28 @@
 #include "common/cli/start_when_free.h"
 #include "common/http/http_server.h"
 #include "common/process/file_limit.h"
+#include "common/storage/private_files.h"
 #include "ingest/collect/flow.h"
+#include "ingest/collect/spool.h"
 
 namespace tusk::collect {
 namespace {
 
 constexpr auto kStopTime = std::chrono::seconds(5);  // for closing files; what is left waits in the spool
 
-Result<std::unique_ptr<storage::File>> LockSpool(const std::string& folder) {
+Result<std::unique_ptr<storage::File>> LockSpool(const Settings& settings) {
   storage::Disk& disk = storage::Disk::Posix();
-  TUSK_TRY(disk.CreateDirectories(folder).WithContext("cannot make the spool"));
+  const std::string& folder = settings.spool;
+  storage::OwnEntries entries{.closed = {".lock"}};
+  for (const FlowSettings& flow : settings.flows) entries.closed.push_back(flow.name);
+  // A flow that is no longer configured may have left records.
+  if (const auto found = disk.List(folder); found.ok()) {
+    for (const storage::FileInfo& entry : *found) {
+      if (entry.is_directory && Spool::Exists(disk, storage::JoinPath(folder, entry.name))) entries.closed.push_back(entry.name);
+    }
+  }
+  storage::NarrowUmask();
+  TUSK_TRY(storage::MakePrivateDirectory(folder, entries).WithContext("cannot make the spool"));
   TUSK_ASSIGN(auto lock, disk.Open(storage::JoinPath(folder, ".lock"), storage::OpenMode::kCreate));
   const auto take = [&] {
     if (::flock(lock->fd(), LOCK_EX | LOCK_NB) == 0) return OkStatus();
@@ -48,7 +60,7 @@ class Agent {
   Status Start(const dfs::ClientOptions& client) {
     // Each file that is followed, and each sender of syslog, has a descriptor.
     process::RaiseOpenFileLimit();
-    TUSK_ASSIGN(lock_, LockSpool(settings_.spool));
+    TUSK_ASSIGN(lock_, LockSpool(settings_));
     TUSK_ASSIGN(const auto files, dfs::FileSystem::Connect(client));
     for (const FlowSettings& flow : settings_.flows) {
       const Flow::Options options{

@@ -81,6 +81,11 @@ Result<std::unique_ptr<Spool>> Spool::Open(storage::Disk& disk, const std::strin
   return spool;
 }
 
+bool Spool::Exists(storage::Disk& disk, const std::string& folder) {
+  const auto bytes = storage::ReadFile(disk, storage::JoinPath(folder, kStateFile));
+  return bytes.ok() && bytes->starts_with(kSpoolMark);
+}
+
 Status Spool::Recover() {
   TUSK_TRY(disk_.CreateDirectories(folder_));
   // A process that was killed may have renamed `state` without a sync, and nothing is sent that a power cut could take back.

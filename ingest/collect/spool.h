@@ -47,6 +47,8 @@ Result<std::string_view> CheckedFields(std::string_view mark, std::string_view b
 class Spool {
  public:
   static Result<std::unique_ptr<Spool>> Open(storage::Disk& disk, const std::string& folder);
+  // Says whether the directory holds a spool, without changing it.
+  static bool Exists(storage::Disk& disk, const std::string& folder);
 
   // For a segment that begins: its target is `stem`, the spool's id, its number and `extension`.
   struct Naming {

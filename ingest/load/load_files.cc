@@ -13,6 +13,7 @@
 #include "common/base/try.h"
 #include "common/cli/progress.h"
 #include "common/net/token.h"
+#include "common/storage/private_files.h"
 #include "common/text/ascii.h"
 #include "ingest/load/local_text.h"
 #include "ingest/load/local_workbook.h"
@@ -67,7 +68,7 @@ Result<std::string> StateFolder(storage::Disk& disk) {
   const bool is_told = state != nullptr && *state == '/';
   if (!is_told && home == nullptr) return InvalidArgument("HOME is not set");
   const std::string folder = (is_told ? state : std::string(home) + "/.local/state") + "/tusk/loads";
-  TUSK_TRY(disk.CreateDirectories(folder));
+  TUSK_TRY(storage::MakePrivateDirectory(folder, {.closed = {"*"}}));
   TUSK_ASSIGN(const auto files, disk.List(folder));
   for (const storage::FileInfo& file : files) {
     if (Clock::System().WallMillis() - file.modified_ms > kKeepStates.count())

@@ -9,6 +9,7 @@
 #include "common/observe/daemon_settings.h"
 #include "common/observe/logging.h"
 #include "common/observe/settings.h"
+#include "common/storage/private_files.h"
 #include "mapreduce/command/commands.h"
 #include "mapreduce/jobtracker/job_tracker.h"
 #include "mapreduce/protocol/jobtracker_settings.h"
@@ -53,6 +54,8 @@ Result<std::unique_ptr<JobTracker>> StartOnKnownDirectory(const config::Config& 
   const bool has_peers =
       config.Get(kJobTrackerAddress).find(',') != std::string::npos || !config.Get(kJobTrackerOwnAddress).empty();
   if (found || !has_peers) TUSK_TRY(surroundings.may_found);
+  TUSK_TRY(storage::MakePrivateDirectory(
+      directory, {.closed = {"*.seg", "*.spare", "group", "identity", "jobs-*.snapshot", "jobs.snapshot", "lock", "meta"}}));
   surroundings.cancelled = IsStopSignalPending;
   surroundings.reserve_bytes = config.Get(observe::kMetadataReserve);
   TUSK_ASSIGN(auto jobtracker, JobTracker::Start(config, std::move(surroundings)));
@@ -78,6 +81,7 @@ int RunJobTracker(const config::Config& config) {
                         .json = config.Get(observe::kLogFormat) == "json",
                         .verbose = true});
   observe::SetLogLevel(static_cast<int>(config.Get(observe::kLogLevel)));
+  storage::NarrowUmask();
   return cli::RunDaemon("tusk jobtracker", [&]() -> Result<std::function<void()>> {
     TUSK_ASSIGN(std::shared_ptr<JobTracker> jobtracker, StartOnKnownDirectory(config));
     return std::function<void()>([jobtracker] { jobtracker->Stop(); });

@@ -263,7 +263,9 @@ class Session {
       parent = storage::ParentPath(parent);
       TUSK_ASSIGN(exists, fs_->Exists(parent));
     }
-    return storage::JoinPath(parent, ".tusk-" + name);
+    std::string directory = storage::JoinPath(parent, ".tusk-" + name);
+    TUSK_TRY(fs_->Mkdirs(directory, false, kOwnerOnlyMode));
+    return directory;
   }
 
   Result<int> RunIn(const std::string& between) {
@@ -364,7 +366,8 @@ class Session {
     options.fs = fs_;
     options.disk = &storage::Disk::Posix();
     options.job_id = "job_" + std::to_string(::getpid()) + "_" + std::to_string(stage);
-    options.directory = storage::TemporaryParent() + "/tusk-local-" + std::to_string(::getpid());
+    TUSK_ASSIGN(const auto scratch, storage::TemporaryDirectory::Make("tusk-local-"));
+    options.directory = scratch.path();
     options.staging = between;
     options.sort_bytes = config_.Get(kSortBytes);
     options.merge_bytes = config_.Get(kMergeBytes);

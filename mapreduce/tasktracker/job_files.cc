@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "common/base/try.h"
+#include "common/storage/private_files.h"
 #include "mapreduce/tasktracker/host_mark.h"
 
 namespace tusk::mr::tasktracker {
@@ -96,10 +97,11 @@ Result<std::unique_ptr<JobFiles>> JobFiles::Open(const std::string& root, uint64
 }
 
 Status JobFiles::Reset() {
-  TUSK_TRY(MakeFolder(root_));
+  const storage::OwnEntries entries{.closed = {"cache", "jobs", "lock", "logs", "spare"}};
+  TUSK_TRY(storage::MakePrivateDirectory(root_, entries));
   const std::string lock = root_ + "/lock";
   lock_ = net::Descriptor();
-  lock_ = net::Descriptor(::open(lock.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0644));
+  lock_ = net::Descriptor(::open(lock.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600));
   if (!lock_.valid()) return FromErrno(errno, "cannot open " + lock);
   if (::flock(lock_.fd(), LOCK_EX | LOCK_NB) != 0) {
     return AlreadyExists("another TaskTracker uses the folder " + root_ + "; stop it or set mapreduce.tasktracker_dir");
@@ -112,7 +114,8 @@ Status JobFiles::Reset() {
   }
   for (const char* folder : {"/jobs", "/cache", "/spare"}) TUSK_TRY(RemoveTree(root_ + folder));
   for (const char* folder : {"/jobs", "/cache/sent", "/logs", "/spare"}) TUSK_TRY(MakeFolder(root_ + folder));
-  return OkStatus();
+  // These have followed the umask, which is left as it is for the tasks.
+  return storage::MakePrivateDirectory(root_, entries);
 }
 
 uint64_t JobFiles::MeasureAttempt(const AttemptId& id) const {

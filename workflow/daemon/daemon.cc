@@ -15,6 +15,7 @@
 #include "common/observe/daemon_settings.h"
 #include "common/observe/logging.h"
 #include "common/observe/settings.h"
+#include "common/storage/private_files.h"
 #include "mapreduce/protocol/settings.h"
 #include "workflow/daemon/old_runs.h"
 #include "workflow/daemon/pages.h"
@@ -134,7 +135,7 @@ class SchedulerDaemon {
           metadata::MarkerPath(std::filesystem::absolute(directory_), state_directory == nullptr ? "" : state_directory));
       if (addresses.size() == 1) return options.may_found;
     }
-    TUSK_TRY(disk_.CreateDirectories(directory_));
+    TUSK_TRY(storage::MakePrivateDirectory(directory_, {.closed = {kFlowLogDirectory, "flows-*.snapshot", "group", "lock"}}));
     TUSK_ASSIGN(group_, coordination::MasterGroup::Open(loop_, Clock::System(), disk_, metrics_, std::move(options)));
     marker.Record(group_->cluster_id());
     return OkStatus();
@@ -204,6 +205,7 @@ int RunSchedulerDaemon(const config::Config& config, const FlowReader& reader) {
                         .json = config.Get(observe::kLogFormat) == "json",
                         .verbose = true});
   observe::SetLogLevel(static_cast<int>(config.Get(observe::kLogLevel)));
+  storage::NarrowUmask();
   return cli::RunDaemon("tusk scheduler", [&] { return StartScheduler(config, reader); });
 }
 

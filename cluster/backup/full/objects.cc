@@ -9,6 +9,7 @@
 #include "common/base/random.h"
 #include "common/base/try.h"
 #include "common/storage/disk.h"
+#include "common/storage/private_files.h"
 #include "dfs/protocol/path.h"
 #include "dfs/protocol/user_path.h"
 #include "mapreduce/distcp/listing.h"
@@ -115,7 +116,7 @@ Result<Place> ParsePlace(const std::string& word, const config::Config& config, 
 
 Result<std::unique_ptr<Objects>> OpenObjects(const Place& place, std::shared_ptr<dfs::FileSystem> own) {
   // A backup has the data of all users, and so has a restored directory.
-  ::umask(S_IRWXG | S_IRWXO);
+  storage::NarrowUmask();
   if (place.server.empty()) return std::unique_ptr<Objects>(std::make_unique<LocalObjects>(place.path));
   TUSK_ASSIGN(auto store, mr::distcp::OpenStore(place.server, std::move(own), place.account, place.login));
   return std::unique_ptr<Objects>(std::make_unique<RemoteObjects>(std::move(store), place.path));

@@ -3,6 +3,7 @@
 #include <map>
 
 #include "common/base/try.h"
+#include "common/storage/private_files.h"
 #include "tests/faults/simulation/planted_bugs.h"
 
 namespace tusk::sim {
@@ -250,5 +251,9 @@ Disk& Disk::Posix() {
   static sim::NodeDisk disk;
   return disk;
 }
+
+// A simulated machine has only one account.
+Status MakePrivateDirectory(const std::string& path, const OwnEntries&) { return Disk::Posix().CreateDirectories(path); }
+Status CloseToOthers(const std::string&) { return OkStatus(); }
 
 }  // namespace tusk::storage

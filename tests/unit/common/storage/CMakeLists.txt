@@ -4,5 +4,6 @@ tusk_test(common_storage_test
     disk_contract_test.cc
     forgetful_disk_test.cc
     key_value_store_test.cc
+    private_files_test.cc
     temporary_files_test.cc
   DEPS tusk::common_storage)
