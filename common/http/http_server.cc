@@ -11,12 +11,14 @@
 #include <boost/asio/thread_pool.hpp>
 
 #include <algorithm>
+#include <deque>
 #include <future>
 #include <optional>
 #include <thread>
 
 #include "common/base/try.h"
 #include "common/http/session.h"
+#include "common/net/admission.h"
 #include "common/net/socket_address.h"
 #include "common/net/wire_security.h"
 
@@ -29,6 +31,7 @@ using Tcp = asio::ip::tcp;
 
 constexpr auto kAcceptRetry = std::chrono::milliseconds(100);
 constexpr int kBacklog = 128;
+constexpr size_t kMaxStrangerSessions = 32;
 
 }  // namespace
 
@@ -48,7 +51,10 @@ Response Response::Error(int status, std::string sentence) {
 }
 
 struct HttpServer::Impl {
-  explicit Impl(Options options) { shared.options = std::move(options); }
+  explicit Impl(Options options) {
+    shared.options = std::move(options);
+    shared.names_setting = net::kHostNamesName;
+  }
 
   void Accept() {
     acceptor.async_accept([this](error_code error, Tcp::socket socket) {
@@ -62,7 +68,8 @@ struct HttpServer::Impl {
         });
         return;
       }
-      Admit(std::move(socket));
+      Status admitted = rules.authenticates ? OkStatus() : net::CheckPeer(socket.native_handle());
+      admitted.ok() ? Admit(std::move(socket)) : AdmitStranger(std::move(socket), std::move(admitted));
       Accept();
     });
   }
@@ -81,17 +88,32 @@ struct HttpServer::Impl {
       idlest->Close();
       std::erase_if(sessions, [&](const std::weak_ptr<Session>& session) { return session.lock() == idlest; });
     }
-    auto session = std::make_shared<Session>(std::move(socket), shared);
+    auto session = std::make_shared<Session>(std::move(socket), shared, OkStatus());
     sessions.push_back(session);
     session->Begin();
   }
 
+  // Strangers may ask for the pages that are open to all. They displace only each other, the oldest first.
+  void AdmitStranger(Tcp::socket socket, Status why) {
+    std::erase_if(strangers, [](const std::weak_ptr<Session>& session) { return session.expired(); });
+    if (strangers.size() >= kMaxStrangerSessions) {
+      const auto oldest = strangers.front().lock();
+      if (oldest != nullptr) oldest->Close();
+      strangers.pop_front();
+    }
+    auto session = std::make_shared<Session>(std::move(socket), shared, std::move(why));
+    strangers.push_back(session);
+    session->Begin();
+  }
+
   Shared shared;
+  net::PortRules rules;
   asio::io_context io{1};
   asio::executor_work_guard<asio::io_context::executor_type> work{io.get_executor()};
   Tcp::acceptor acceptor{io};
   asio::steady_timer retry{io};
   std::vector<std::weak_ptr<Session>> sessions;  // I/O thread
+  std::deque<std::weak_ptr<Session>> strangers;  // I/O thread
   std::thread io_thread;
   uint16_t port = 0;
   bool started = false;
@@ -111,10 +133,20 @@ void HttpServer::Stream(std::string method, std::string path_prefix, StreamHandl
   impl_->shared.routes.push_back(RouteEntry{std::move(method), std::move(path_prefix), {}, std::move(handler)});
 }
 
+void HttpServer::AddHostNames(const std::string& names, std::string setting) {
+  CHECK(!impl_->started) << "names are added before Start";
+  impl_->shared.names.Add(names);
+  impl_->shared.names_setting = std::move(setting);
+}
+
+void HttpServer::FormatRefusals(std::string path_prefix, std::function<Response(const Request&, const Status&)> format) {
+  CHECK(!impl_->started) << "the format is set before Start";
+  impl_->shared.refusal_prefix = std::move(path_prefix);
+  impl_->shared.format_refusal = std::move(format);
+}
+
 Status HttpServer::Start(const net::Endpoint& local) {
   CHECK(!impl_->started) << "a server is started once";
-  TUSK_ASSIGN(const net::ListeningSocket listening, net::OpenListeningSocket(local, kBacklog));
-  impl_->acceptor.assign(Tcp::v4(), listening.fd);
   // A task of a user cannot tell who others are; what it serves are figures.
   if (const auto* const security = net::WireSecurity::InUse(); security != nullptr && security->self().daemon()) {
     TUSK_ASSIGN(impl_->shared.tls, security->ForPages());
@@ -122,6 +154,10 @@ Status HttpServer::Start(const net::Endpoint& local) {
     constexpr size_t kLoginThreads = 8;
     if (ExternalLogin::InUse() != nullptr) impl_->shared.logins.emplace(kLoginThreads);
   }
+  impl_->rules.authenticates = impl_->shared.tls != nullptr || impl_->shared.options.has_own_login;
+  impl_->shared.names.Add(local.host + "," + net::HostNamesInUse());
+  TUSK_ASSIGN(const net::ListeningSocket listening, net::OpenListeningSocket(local, kBacklog, impl_->rules));
+  impl_->acceptor.assign(Tcp::v4(), listening.fd);
   impl_->port = listening.port;
   impl_->started = true;
   impl_->shared.handlers.emplace(std::max<size_t>(1, impl_->shared.options.threads));
@@ -147,6 +183,9 @@ void HttpServer::Stop() {
     impl_->retry.cancel();
     for (const auto& weak : impl_->sessions) {
       if (const auto session = weak.lock()) session->Shutdown();
+    }
+    for (const auto& weak : impl_->strangers) {
+      if (const auto session = weak.lock()) session->Close();
     }
     closed.set_value();
   });

@@ -8,7 +8,8 @@
 // Secured: where daemons are (common/net/wire_security.h) in TLS, and after a login (login.h).
 // Limits: 64 KiB of headers (431 beyond), max_body_bytes of body (413 beyond), 64 connections by default (the one that is idle
 //         longest makes room for a new one), 30 s for the first request to arrive and 75 s for each further one.
-// Errors: 400 for what is not HTTP, 404 without a route, 405 when the route has other methods, 500 when a handler throws.
+// Errors: 400 for what is not HTTP, 403 for a stranger (common/net/admission.h) or a page of another site (origin.h),
+//         404 without a route, 405 when the route has other methods, 500 when a handler throws.
 #pragma once
 
 #include <chrono>
@@ -84,10 +85,6 @@ class HttpServer {
     bool has_signed_requests = false;
     // The handlers demand a proof of their own, so every peer may ask them (common/net/admission.h).
     bool has_own_login = false;
-    // Further names by which browsers may reach this server, and the setting that has them (origin.h).
-    std::string host_names = {}, host_names_setting = {};
-    // The answer to a request that the server itself refuses with 403, for protocols that have a form for errors.
-    std::function<Response(const Request&, const Status& why)> refusal = {};
   };
   using Handler = std::function<Response(const Request&)>;
   using StreamHandler = std::function<void(Exchange&)>;
@@ -98,6 +95,10 @@ class HttpServer {
   // answers HEAD too. Of equal ones the last that was added.
   void Route(std::string method, std::string path_prefix, Handler handler);
   void Stream(std::string method, std::string path_prefix, StreamHandler handler);
+  // Further names by which browsers may reach this server (origin.h), and the setting that has them.
+  void AddHostNames(const std::string& names, std::string setting);
+  // Writes the server's own refusals below this path, for a protocol that has a form for errors.
+  void FormatRefusals(std::string path_prefix, std::function<Response(const Request&, const Status& why)> format);
   // Users share the stream threads and the connections as in common/runtime/fair_share.h. `user_of` names the user of a request
   // without Request::user, and must not block. `busy` answers a request beyond its user's connections, instead of a plain 503.
   void ShareAmongUsers(std::function<std::string(const Request&)> user_of, Handler busy = {});

@@ -5,10 +5,10 @@
 
 #include <algorithm>
 #include <array>
-#include <boost/algorithm/string.hpp>
 #include <boost/asio/ip/address.hpp>
 
 #include "common/text/ascii.h"
+#include "common/text/delimited.h"
 
 namespace tusk::http {
 namespace {
@@ -40,35 +40,35 @@ bool FromBrowser(const Request& request) {
   return std::any_of(kSigns.begin(), kSigns.end(), [&](const char* sign) { return request.headers.contains(sign); });
 }
 
-std::vector<std::string> NamesOfThisMachine() {
+}  // namespace
+
+std::string NamesOfThisMachine() {
   std::array<char, 256> name{};
   if (::gethostname(name.data(), name.size() - 1) != 0) return {};
-  std::vector<std::string> names{name.data()};
+  std::string names = name.data();
   addrinfo wanted{};
   wanted.ai_flags = AI_CANONNAME;
   addrinfo* found = nullptr;
   if (::getaddrinfo(name.data(), nullptr, &wanted, &found) != 0) return names;
-  if (found->ai_canonname != nullptr) names.emplace_back(found->ai_canonname);
+  if (found->ai_canonname != nullptr) names.append(",").append(found->ai_canonname);
   ::freeaddrinfo(found);
   return names;
 }
 
-}  // namespace
+std::string_view HostNameOf(const Request& request) { return WithoutPort(Header(request, "host")); }
 
-OwnNames::OwnNames(const std::string& more) {
-  boost::algorithm::split(names_, more, boost::algorithm::is_any_of(", "), boost::algorithm::token_compress_on);
+void OwnNames::Add(std::string_view names) {
+  for (const std::string_view name : text::SplitNonEmpty(names, ", ")) names_.push_back(text::ToLower(name));
 }
 
-bool OwnNames::Reached(const Request& request) {
+bool OwnNames::Reached(const Request& request) const {
   if (!FromBrowser(request)) return true;
-  const std::string_view host = WithoutPort(Header(request, "host"));
+  const std::string host = text::ToLower(HostNameOf(request));
   boost::system::error_code no_address;
-  static_cast<void>(boost::asio::ip::make_address(std::string(host), no_address));
-  if (!no_address || host.find('.') == std::string_view::npos) return true;
-  std::call_once(machine_, [&] {
-    for (std::string& name : NamesOfThisMachine()) names_.push_back(std::move(name));
-  });
-  return std::any_of(names_.begin(), names_.end(), [&](const std::string& name) { return text::EqualsIgnoreCase(name, host); });
+  static_cast<void>(boost::asio::ip::make_address(host, no_address));
+  if (!no_address || host.find('.') == host.npos) return true;
+  return std::ranges::any_of(
+      names_, [&](std::string_view name) { return name.starts_with("*.") ? host.ends_with(name.substr(1)) : host == name; });
 }
 
 bool FromOtherSite(const Request& request) {

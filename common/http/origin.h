@@ -3,10 +3,10 @@
 // A page that somebody visits can have the browser send requests to any address that the browser reaches, also one behind a
 // firewall. Browsers say so in headers that no script can change; programs that are no browsers send none of them. Such a page
 // can also have its own name lead here after it was loaded (DNS rebinding): for the browser it is then a page of this server.
-// Thread: any.
+// HttpServer makes both checks for all routes.
+// Thread: pure functions and values, except NamesOfThisMachine.
 #pragma once
 
-#include <mutex>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -19,17 +19,23 @@ namespace tusk::http {
 // request, port included. False when none of them is there.
 bool FromOtherSite(const Request& request);
 
+// Returns the name in the Host header, without its port.
+std::string_view HostNameOf(const Request& request);
+
 // The names by which browsers may reach this server: addresses, localhost and names without a dot, which no stranger can have
-// lead here; the names of this machine; and `more`.
+// lead here, and those that were added.
 class OwnNames {
  public:
-  explicit OwnNames(const std::string& more);  // "files.example.com, data.example.com"
+  // The list has commas. "*.example.com" stands for all names that end with ".example.com".
+  void Add(std::string_view names);
   // True for programs that are no browsers, whatever name they use.
-  bool Reached(const Request& request);
+  bool Reached(const Request& request) const;
 
  private:
-  std::once_flag machine_;  // its names are looked up when they are needed
   std::vector<std::string> names_;
 };
+
+// Returns a list for OwnNames::Add. It asks the resolver, which may block.
+std::string NamesOfThisMachine();
 
 }  // namespace tusk::http

@@ -116,7 +116,8 @@ bhttp::response<bhttp::string_body> ToWire(Response response, bool keep_alive, u
 
 }  // namespace
 
-Session::Session(Tcp::socket socket, Shared& shared) : stream_(std::move(socket)), shared_(shared) {
+Session::Session(Tcp::socket socket, Shared& shared, Status admitted)
+    : stream_(std::move(socket)), shared_(shared), admitted_(std::move(admitted)) {
   error_code ignored;
   const auto peer = stream_.socket().remote_endpoint(ignored);
   if (!ignored) peer_ = peer.address().to_string() + ":" + std::to_string(peer.port());
@@ -176,6 +177,10 @@ void Session::OnHeader(error_code error) {
   waiting_since_.reset();
   expects_ = beast::iequals(head_parser_->get()[bhttp::field::expect], "100-continue");
   if (!TakeHead()) return Refuse(Response::Error(400, "the address of the page is not valid"));
+  CheckSender();
+}
+
+void Session::LogIn() {
   if (shared_.options.has_signed_requests) return OnAdmitted();
   if (BeginExternalLogin()) return;
   if (auto refused = Refusal()) return Refuse(std::move(*refused));

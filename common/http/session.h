@@ -18,6 +18,7 @@
 
 #include "common/http/http_server.h"
 #include "common/http/login.h"
+#include "common/http/origin.h"
 #include "common/http/session_stream.h"
 #include "common/net/tls.h"
 #include "common/net/token.h"
@@ -41,6 +42,11 @@ struct Shared {
   std::optional<boost::asio::thread_pool> streams;
   std::optional<boost::asio::thread_pool> logins;  // only with an ExternalLogin
   size_t waiting_logins = 0;
+  OwnNames names;
+  std::string names_setting;       // where an operator adds one
+  bool has_machine_names = false;  // they are looked up when they are needed
+  std::string refusal_prefix;
+  std::function<Response(const Request&, const Status&)> format_refusal;
   std::atomic<bool> stopping{false};
 };
 
@@ -48,7 +54,8 @@ class Session : public std::enable_shared_from_this<Session> {
  public:
   using ErrorCode = boost::system::error_code;
 
-  Session(boost::asio::ip::tcp::socket socket, Shared& shared);
+  // A peer that is not `admitted` gets only the pages that are open to all, one for each connection.
+  Session(boost::asio::ip::tcp::socket socket, Shared& shared, Status admitted);
 
   // Since when it waits for a request; nullopt once its header is there.
   std::optional<std::chrono::steady_clock::time_point> waiting_since() const { return waiting_since_; }
@@ -69,6 +76,10 @@ class Session : public std::enable_shared_from_this<Session> {
   void Secure();
   void ReadRequest();
   void OnHeader(ErrorCode error);
+  void CheckSender();
+  void LookUpMachineNames();
+  void RefuseSender(const Status& why);
+  void LogIn();
   std::optional<Response> Refusal();
   bool BeginExternalLogin();
   void BeginBlockingLogin(const ExternalLogin& login);
@@ -89,6 +100,7 @@ class Session : public std::enable_shared_from_this<Session> {
   SessionStream stream_;
   std::optional<net::Identity> proved_;  // who the peer is, by certificate or key
   Shared& shared_;
+  const Status admitted_;
   std::string peer_;
   std::string login_reply_;
   boost::beast::flat_buffer buffer_;

@@ -107,7 +107,11 @@ DataServer::DataServer(Options options, Handler handler)
 DataServer::~DataServer() { Stop(); }
 
 Status DataServer::Start(const Endpoint& local) {
-  TUSK_ASSIGN(impl_->listener, Listener::Listen(local));
+  return Start(local, impl_->options.socket.foreign ? PortRules() : OwnProtocolRules());
+}
+
+Status DataServer::Start(const Endpoint& local, const PortRules& rules) {
+  TUSK_ASSIGN(impl_->listener, Listener::Listen(local, rules));
   impl_->acceptor = std::thread([impl = impl_.get()] { impl->AcceptLoop(); });
   return OkStatus();
 }

@@ -9,6 +9,7 @@
 #include <memory>
 #include <string>
 
+#include "common/net/port_rules.h"
 #include "common/net/socket.h"
 
 namespace tusk::net {
@@ -24,7 +25,9 @@ class DataServer {
 
   DataServer(Options options, Handler handler);
   ~DataServer();
+  // A port for foreign peers serves only those that admission.h admits, unless `rules` say that it authenticates.
   Status Start(const Endpoint& local);
+  Status Start(const Endpoint& local, const PortRules& rules);
   // Instead: on a Unix socket (local_socket.h) that users with these permissions of its file may connect to.
   Status StartAt(const std::string& path, unsigned mode);
   void Stop();

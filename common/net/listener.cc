@@ -3,11 +3,14 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <utility>
 
+#include "common/base/clock.h"
 #include "common/base/try.h"
+#include "common/net/admission.h"
 #include "common/net/local_socket.h"
 #include "common/net/socket.h"
 #include "common/net/socket_address.h"
@@ -15,12 +18,16 @@
 namespace tusk::net {
 
 Listener::Listener(Listener&& other) noexcept
-    : fd_(std::exchange(other.fd_, -1)), wake_fd_(std::exchange(other.wake_fd_, -1)), port_(std::exchange(other.port_, 0)) {}
+    : fd_(std::exchange(other.fd_, -1)),
+      wake_fd_(std::exchange(other.wake_fd_, -1)),
+      port_(std::exchange(other.port_, 0)),
+      rules_(std::move(other.rules_)) {}
 
 Listener& Listener::operator=(Listener&& other) noexcept {
   std::swap(fd_, other.fd_);
   std::swap(wake_fd_, other.wake_fd_);
   std::swap(port_, other.port_);
+  std::swap(rules_, other.rules_);
   return *this;
 }
 
@@ -29,11 +36,14 @@ Listener::~Listener() {
   if (wake_fd_ >= 0) close(wake_fd_);
 }
 
-Result<Listener> Listener::Listen(const Endpoint& local, int backlog) {
+Result<Listener> Listener::Listen(const Endpoint& local, int backlog) { return Listen(local, OwnProtocolRules(), backlog); }
+
+Result<Listener> Listener::Listen(const Endpoint& local, const PortRules& rules, int backlog) {
   Listener result;
+  result.rules_ = std::make_shared<const PortRules>(rules);
   result.wake_fd_ = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
   if (result.wake_fd_ < 0) return FromErrno(errno, "cannot make an event descriptor for " + local.ToString());
-  TUSK_ASSIGN(const ListeningSocket opened, OpenListeningSocket(local, backlog));
+  TUSK_ASSIGN(const ListeningSocket opened, OpenListeningSocket(local, backlog, rules));
   result.fd_ = opened.fd;
   result.port_ = opened.port;
   return result;
@@ -41,6 +51,7 @@ Result<Listener> Listener::Listen(const Endpoint& local, int backlog) {
 
 Result<Listener> Listener::ListenAt(const std::string& path, unsigned mode, int backlog) {
   Listener result;
+  result.rules_ = std::make_shared<const PortRules>(OwnProtocolRules());
   result.wake_fd_ = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
   if (result.wake_fd_ < 0) return FromErrno(errno, "cannot make an event descriptor for " + path);
   TUSK_ASSIGN(Descriptor opened, ListenLocal(path, mode, backlog));
@@ -49,9 +60,13 @@ Result<Listener> Listener::ListenAt(const std::string& path, unsigned mode, int 
 }
 
 Result<Socket> Listener::Accept(std::chrono::milliseconds patience) {
+  const TimePoint end = Clock::System().Now() + patience;
   for (;;) {
+    // Refused peers must not prolong the wait.
+    const int64_t left_ms = std::chrono::ceil<std::chrono::milliseconds>(end - Clock::System().Now()).count();
     std::array<pollfd, 2> entries = {pollfd{fd_, POLLIN, 0}, pollfd{wake_fd_, POLLIN, 0}};
-    const int ready = poll(entries.data(), entries.size(), static_cast<int>(patience.count()));
+    const int ready =
+        poll(entries.data(), entries.size(), patience.count() < 0 ? -1 : static_cast<int>(std::max<int64_t>(left_ms, 0)));
     if (ready < 0) {
       if (errno == EINTR) continue;
       return FromErrno(errno, "cannot wait for connections");
@@ -63,6 +78,7 @@ Result<Socket> Listener::Accept(std::chrono::milliseconds patience) {
     const int accepted = accept4(fd_, nullptr, nullptr, SOCK_CLOEXEC);
     if (accepted >= 0) {
       Socket socket(accepted);
+      if (!AdmitOrRefuse(accepted, *rules_)) continue;
       if (port_ != 0) socket.Secure();
       return socket;
     }

@@ -34,6 +34,7 @@ struct SocketOptions {
 
 class SecureChannel;
 struct Identity;
+struct PortRules;
 
 class Socket {
  public:
@@ -95,6 +96,7 @@ class Socket {
   std::unique_ptr<SecureChannel> channel_;  // null: plain
 };
 
+// Accepts only the peers that admission.h admits.
 class Listener {
  public:
   Listener() = default;
@@ -103,6 +105,8 @@ class Listener {
   ~Listener();
   // Port 0 takes a free one. A port in use: kAlreadyExists with the address and what to do.
   static Result<Listener> Listen(const Endpoint& local, int backlog = 512);
+  // The same for a port that has other rules than those of Tusk's own protocols.
+  static Result<Listener> Listen(const Endpoint& local, const PortRules& rules, int backlog = 512);
   // On a Unix socket, see local_socket.h; its port is 0.
   static Result<Listener> ListenAt(const std::string& path, unsigned mode, int backlog = 512);
   // kCancelled after Close; kResourceExhausted: no descriptors left, may be called again; kDeadlineExceeded: nobody called within
@@ -115,6 +119,7 @@ class Listener {
   int fd_ = -1;
   int wake_fd_ = -1;
   uint16_t port_ = 0;
+  std::shared_ptr<const PortRules> rules_;
 };
 
 }  // namespace tusk::net

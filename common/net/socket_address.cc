@@ -13,8 +13,8 @@
 #include <vector>
 
 #include "common/base/try.h"
+#include "common/net/admission.h"
 #include "common/net/host_addresses.h"
-#include "common/net/wire_security.h"
 
 namespace tusk::net {
 
@@ -23,7 +23,7 @@ Result<sockaddr_in> Resolve(const Endpoint& endpoint) {
   return addresses.front();
 }
 
-bool IsLoopback(const sockaddr_in& address) { return (ntohl(address.sin_addr.s_addr) >> 24) == 127; }
+bool IsLoopback(const sockaddr_in& address) { return IsLoopbackAddress(ntohl(address.sin_addr.s_addr)); }
 
 std::string ToText(const sockaddr_in& address) {
   std::array<char, INET_ADDRSTRLEN> text{};
@@ -49,7 +49,7 @@ void ApplyOptions(int fd, const SocketOptions& options, bool loopback) {
   }
 }
 
-Result<ListeningSocket> OpenListeningSocket(const Endpoint& local, int backlog) {
+Result<ListeningSocket> OpenListeningSocket(const Endpoint& local, int backlog, const PortRules& rules) {
   auto resolved = Resolve(local);
   if (!resolved.ok()) return resolved.status().WithContext("cannot listen on " + local.ToString());
   const int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
@@ -76,9 +76,9 @@ Result<ListeningSocket> OpenListeningSocket(const Endpoint& local, int backlog) 
     }
     return FromErrno(error, what);
   }
-  if (!IsLoopback(address) && WireSecurity::InUse() == nullptr) {
-    LOG_FIRST_N(WARNING, 1) << "listens on " << local.ToString() << ", beyond this machine, without security.* settings: whoever "
-                            << "reaches the port can read and change everything; `tusk security init` makes what is missing";
+  if (const Status allowed = CheckListeningSocket(fd, ntohl(address.sin_addr.s_addr), rules); !allowed.ok()) {
+    close(fd);
+    return allowed.WithContext("cannot listen on " + local.ToString());
   }
   return ListeningSocket{fd, ntohs(address.sin_port)};
 }

@@ -9,6 +9,7 @@
 
 #include "common/base/result.h"
 #include "common/net/endpoint.h"
+#include "common/net/port_rules.h"
 #include "common/net/socket.h"
 
 namespace tusk::net {
@@ -25,12 +26,12 @@ std::string ToText(const sockaddr_in& address);  // "127.0.0.1:8020"
 void ApplyOptions(int fd, const SocketOptions& options, bool loopback);
 
 // A bound, listening, non-blocking descriptor that the caller owns, and its port (port 0 takes a free one). kAlreadyExists: the
-// port is in use.
+// port is in use. kFailedPrecondition: admission.h forbids the port. Each accepted connection must pass AdmitOrRefuse.
 struct ListeningSocket {
   int fd = -1;
   uint16_t port = 0;
 };
-Result<ListeningSocket> OpenListeningSocket(const Endpoint& local, int backlog);
+Result<ListeningSocket> OpenListeningSocket(const Endpoint& local, int backlog, const PortRules& rules = {});
 
 // The sentence for a failed connect, for every client of the house: kUnavailable.
 Status ConnectError(const Endpoint& peer, int error);

@@ -4,6 +4,7 @@
 
 #include "common/base/try.h"
 #include "common/net/socket_address.h"
+#include "common/rpc/refusal.h"
 #include "common/rpc/server_impl.h"
 
 namespace tusk::rpc {
@@ -27,15 +28,20 @@ void Server::HandleRaw(uint16_t method, std::string name, RawHandler handler, Ca
 
 void Server::HandleOthers(Status refusal) { impl_->refusal_of_others = std::move(refusal); }
 
-void Server::HandOver(std::string magic, Adopter adopt) {
+void Server::HandOver(std::string magic, Adopter adopt, net::RefusalWriter refuse) {
   CHECK(!impl_->started) << "the other protocol is registered before the server starts";
   impl_->other_magic = std::move(magic);
   impl_->adopt_other = std::move(adopt);
+  impl_->refuse_other = std::move(refuse);
 }
 
 Status Server::Start(const net::Endpoint& local) {
   constexpr int kBacklog = 512;
-  TUSK_ASSIGN(const net::ListeningSocket listening, net::OpenListeningSocket(local, kBacklog));
+  impl_->rules = net::OwnProtocolRules(
+      [magic = impl_->other_magic, other = impl_->refuse_other](std::string_view received, const Status& why) {
+        return other && received.starts_with(magic) ? other(received, why) : RefuseRequests(received, why);
+      });
+  TUSK_ASSIGN(const net::ListeningSocket listening, net::OpenListeningSocket(local, kBacklog, impl_->rules));
   impl_->started = true;
   impl_->port = listening.port;
   impl_->loop.CallBlocking([impl = impl_, listening] { impl->Open(listening.fd, listening.port); });

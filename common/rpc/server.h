@@ -20,6 +20,7 @@
 #include <string_view>
 
 #include "common/net/endpoint.h"
+#include "common/net/port_rules.h"
 #include "common/net/token.h"
 #include "common/rpc/message.h"
 #include "common/rpc/method.h"
@@ -64,8 +65,9 @@ class Server {
   void HandleOthers(Status refusal);
   // Shares the port with another protocol. A connection whose first bytes are `magic`, which must not be the start of a valid frame,
   // goes to `adopt` on the loop, with the bytes that were read. `adopt` owns the descriptor, and its peer has proved nothing.
+  // `refuse` answers a peer of that protocol that is not admitted (common/net/admission.h).
   using Adopter = std::function<void(int fd, std::string_view received)>;
-  void HandOver(std::string magic, Adopter adopt);
+  void HandOver(std::string magic, Adopter adopt, net::RefusalWriter refuse = nullptr);
 
   // Port 0 takes a free one. kAlreadyExists: the address is in use.
   Status Start(const net::Endpoint& local);

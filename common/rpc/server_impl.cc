@@ -11,9 +11,10 @@
 #include <boost/system/system_error.hpp>
 #include <cstring>
 
+#include "common/net/admission.h"
 #include "common/net/socket_address.h"
 #include "common/observe/logging.h"
-#include "common/rpc/error.capnp.h"
+#include "common/rpc/refusal.h"
 #include "common/trace/spans.h"
 
 namespace tusk::rpc {
@@ -46,7 +47,7 @@ Status FromCurrentException(const std::string& method) {
 void StartAccepted(const std::shared_ptr<Server::Impl>& server, TcpSocket socket) {
   boost::system::error_code gone;
   const auto remote = socket.remote_endpoint(gone);
-  if (gone) return;
+  if (gone || !net::AdmitOrRefuse(socket.native_handle(), server->rules)) return;
   net::ApplyOptions(socket.native_handle(), {}, remote.address().is_loopback());
   const auto connection = std::make_shared<ServerConnection>(std::move(socket), server);
   server->connections.insert(connection);
@@ -222,17 +223,7 @@ void Server::Impl::Finish(Runner& runner, const Status& status, capnp::MessageBu
 
 void Server::Impl::ReplyError(ServerConnection& connection, const FrameHeader& request, const Status& status) const {
   capnp::MallocMessageBuilder message;
-  auto error = message.initRoot<wire::Error>();
-  error.setCode(static_cast<uint16_t>(status.code()));
-  error.setMessage(status.message());
-  error.setStatesReason(true);
-  error.setReason(static_cast<uint8_t>(status.reason()));
-  error.setSubject(kj::arrayPtr(status.subject().data(), status.subject().size()).asBytes());
-  FrameHeader header;
-  header.method = request.method;
-  header.flags = kReply | kError;
-  header.request_id = request.request_id;
-  header.trace = request.trace;
+  const FrameHeader header = BuildErrorReply(request, status, message);
   connection.Send(header, message.getSegmentsForOutput());
 }
 

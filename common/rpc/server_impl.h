@@ -64,6 +64,8 @@ struct Server::Impl : std::enable_shared_from_this<Server::Impl> {
   Status refusal_of_others;
   std::string other_magic;
   Adopter adopt_other;  // null: the port has no other protocol
+  net::RefusalWriter refuse_other;
+  net::PortRules rules;
   bool shutting = false;
   asio::basic_socket_acceptor<asio::ip::tcp, asio::io_context::executor_type> acceptor;
   asio::steady_timer sweep;

@@ -10,6 +10,7 @@
 #include <mutex>
 #include "common/base/login_name.h"
 #include "common/base/try.h"
+#include "common/net/admission.h"
 #include "common/net/local_socket.h"
 #include "common/net/renewed_credentials.h"
 #include "common/net/token_state.h"
@@ -100,6 +101,11 @@ Result<std::string> ReadSecretFile(const SettingInfo& setting, const std::string
 }
 
 Status Use(const config::Config& config) {
+  static_assert(kTrustedAccounts.name == net::kTrustedAccountsName && kTrustedNetworks.name == net::kTrustedNetworksName &&
+                kHostNames.name == net::kHostNamesName);
+  TUSK_ASSIGN(auto policy, net::AdmissionPolicy::Parse(config.Get(kTrustedAccounts), config.Get(kTrustedNetworks)));
+  net::UseAdmissionPolicy(std::move(policy));
+  net::UseHostNames(config.Get(kHostNames));
   TUSK_ASSIGN(const auto credentials, ReadCredentials(config));
   if (!credentials.token && !credentials.secret && credentials.authorities.empty()) return OkStatus();
   if (!credentials.token && !credentials.secret && credentials.certificate.empty())

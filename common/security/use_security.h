@@ -12,7 +12,7 @@
 namespace tusk::security {
 
 // Every connection to other processes of Tusk is secured from here on, if the settings say so; a token makes its user the one
-// who runs this process (LoginName).
+// who runs this process (LoginName). Ports without authentication serve those whom the settings trust (common/net/admission.h).
 Status Use(const config::Config& config);
 
 // Config::Load, and Use of what it says: for every program that is not `tusk` itself.

@@ -4,10 +4,12 @@
 #include <netinet/tcp.h>
 #include <openssl/ssl.h>
 #include <sys/socket.h>
+#include <unistd.h>
 
 #include <boost/asio/steady_timer.hpp>
 
 #include "common/base/try.h"
+#include "common/net/admission.h"
 #include "common/net/socket_address.h"
 #include "common/runtime/loop_thread.h"
 #include "common/serve/protocol_connection.h"
@@ -94,7 +96,7 @@ ProtocolServer::~ProtocolServer() {
 }
 
 Status ProtocolServer::Listen(Port port) {
-  TUSK_ASSIGN(const net::ListeningSocket socket, net::OpenListeningSocket(port.endpoint, SOMAXCONN));
+  TUSK_ASSIGN(const net::ListeningSocket socket, net::OpenListeningSocket(port.endpoint, SOMAXCONN, port.rules));
   LoopThread& first = loops_.front()->thread;
   first.CallBlocking(
       [&] { AwaitClient(*listeners_.emplace_back(std::make_unique<Listener>(first.context(), socket.fd, std::move(port)))); });
@@ -119,6 +121,7 @@ void ProtocolServer::Accept(Listener& listener) {
   }
   AwaitClient(listener);
   if (fd < 0) return;
+  if (!net::AdmitOrRefuse(fd, listener.port.rules)) return static_cast<void>(::close(fd));
   SetClientSocketOptions(fd);
   Loop& loop = *loops_[next_loop_++ % loops_.size()];
   loop.thread.Post([this, &loop, &listener, fd, address = net::ToText(peer), tls = BeginHttp2Tls(listener.port.http2_tls, fd)] {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "common/net/endpoint.h"
+#include "common/net/port_rules.h"
 #include "common/net/tls.h"
 #include "common/serve/protocol.h"
 
@@ -16,6 +17,7 @@ struct Port {
   net::Endpoint endpoint;
   // It is called on the connection's loop.
   std::function<std::shared_ptr<Protocol>(Link)> open;
+  net::PortRules rules = {};
   // If this is given, clients must speak TLS, in which the server offers HTTP/2.
   std::shared_ptr<const net::TlsContext> http2_tls = nullptr;
 };

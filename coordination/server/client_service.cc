@@ -1,6 +1,7 @@
 // A command that may be lost ends its connection before anything behind it is submitted, so that a client's changes happen in
 // order or not at all.
 #include "coordination/server/client_service.h"
+#include "common/net/admission.h"
 
 #include <glog/logging.h>
 
@@ -72,11 +73,18 @@ ClientService::ClientService(LoopThread& loop, const Clock& clock, const TreeMac
 
 ClientService::~ClientService() = default;
 
-Result<uint16_t> ClientService::Listen(const net::Endpoint& local, std::shared_ptr<const net::TlsContext> tls) {
-  TUSK_ASSIGN(const net::ListeningSocket listening, net::OpenListeningSocket(local, kBacklog));
+Result<uint16_t> ClientService::Listen(const net::Endpoint& local, std::shared_ptr<const net::TlsContext> tls,
+                                       bool demands_certificate) {
+  // ZooKeeper's handshake has no error, but the reply to a four-letter word is any text.
+  const auto refuse = [](std::string_view received, const Status& why) {
+    return net::Refusal{received.front() >= 'a' && received.front() <= 'z' ? why.message() + "\n" : "", true};
+  };
+  const net::PortRules rules{demands_certificate, refuse};
+  TUSK_ASSIGN(const net::ListeningSocket listening, net::OpenListeningSocket(local, kBacklog, rules));
   loop_.CallBlocking([&] {
     if (listeners_.empty()) local_ = {local.host, listening.port};
-    Listener& listener = listeners_.emplace_back(Listener{boost::asio::ip::tcp::acceptor(loop_.context()), std::move(tls)});
+    Listener& listener =
+        listeners_.emplace_back(Listener{boost::asio::ip::tcp::acceptor(loop_.context()), std::move(tls), rules});
     listener.acceptor.assign(boost::asio::ip::tcp::v4(), listening.fd);
     return true;
   });
@@ -114,6 +122,7 @@ Task<void> ClientService::AcceptForever(Listener& listener) {
     boost::system::error_code gone;
     const auto peer = socket.remote_endpoint(gone);
     if (gone || connections_.size() >= options_.max_connections) continue;
+    if (!net::AdmitOrRefuse(socket.native_handle(), listener.rules)) continue;
     const uint64_t id = next_id_++;
     auto pipeline = std::make_unique<ClientPipeline>(*this, id, peer.address().to_string());
     const auto connection = std::make_shared<Connection>(std::move(socket), listener.tls, std::move(pipeline), dependencies_);

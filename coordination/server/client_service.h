@@ -14,6 +14,7 @@
 
 #include "common/base/clock.h"
 #include "common/net/endpoint.h"
+#include "common/net/port_rules.h"
 #include "common/runtime/loop_thread.h"
 #include "common/runtime/task_group.h"
 #include "coordination/group/group.h"
@@ -49,8 +50,10 @@ class ClientService final : public ClientPipeline::Host, public TreeListener {
                 MembershipManager& keeper, Options options);
   ~ClientService() override;
 
-  // Clients may connect, and wait. Answers the port; `tls` null: plain.
-  Result<uint16_t> Listen(const net::Endpoint& local, std::shared_ptr<const net::TlsContext> tls = nullptr);
+  // Clients may connect, and wait. Answers the port; `tls` null: plain. Unless `tls` demands a certificate, the port serves only
+  // those that common/net/admission.h admits.
+  Result<uint16_t> Listen(const net::Endpoint& local, std::shared_ptr<const net::TlsContext> tls = nullptr,
+                          bool demands_certificate = false);
   void Start();
   void Stop();
 
@@ -98,6 +101,7 @@ class ClientService final : public ClientPipeline::Host, public TreeListener {
   struct Listener {
     boost::asio::ip::tcp::acceptor acceptor;
     std::shared_ptr<const net::TlsContext> tls;
+    net::PortRules rules;
   };
   Task<void> AcceptForever(Listener& listener);
   Task<void> ChangeMembers(uint64_t pipeline, MemberChange change);

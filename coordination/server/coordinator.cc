@@ -286,7 +286,9 @@ Status Coordinator::Impl::ListenSecurely() {
   TUSK_ASSIGN(const net::Endpoint endpoint, net::ParseEndpoint(secure));
   TUSK_ASSIGN(auto tls,
               net::TlsContext::ForServer({config.Get(kTlsCertificate), config.Get(kTlsKey), config.Get(kTlsClientAuthorities)}));
-  return service->Listen(endpoint, std::move(tls)).status().WithContext("coordination.secure_client_address");
+  return service->Listen(endpoint, std::move(tls), !config.Get(kTlsClientAuthorities).empty())
+      .status()
+      .WithContext("coordination.secure_client_address");
 }
 
 Status Coordinator::Impl::Listen() {

@@ -167,7 +167,8 @@ struct DataNode::Impl {
           net::ConnectionShare::Connection connection(*data_connections, socket);
           ServeDataPort(*context, socket, &connection);
         });
-    TUSK_TRY(data_server->Start({self.host, static_cast<uint16_t>(config.Get(kDataNodePort))}));
+    TUSK_TRY(data_server->Start({self.host, static_cast<uint16_t>(config.Get(kDataNodePort))},
+                                net::OwnProtocolRules(RefuseDataPortClient)));
     self.data_port = data_server->port();
     StartLocalServer();
     StartIpcServer();
@@ -183,7 +184,8 @@ struct DataNode::Impl {
     ipc_server =
         std::make_unique<net::DataServer>(net::DataServer::Options{.name = "dn-ipc", .max_connections = 256, .socket = {}},
                                           [this](net::Socket& socket) { ServeIpcPort(*context, socket); });
-    if (Status started = ipc_server->Start({self.host, static_cast<uint16_t>(port)}); !started.ok()) {
+    if (Status started = ipc_server->Start({self.host, static_cast<uint16_t>(port)}, {.refuse = RefuseDataPortClient});
+        !started.ok()) {
       LOG(WARNING) << "only the data port answers Hadoop's RPC: " << started;
     }
   }

@@ -164,7 +164,7 @@ void RpcSession::Protect(std::string_view reply, std::string& out) {
 }
 
 Status RpcSession::CheckAdmitted(bool was_wrapped) const {
-  if (!secured_) return OkStatus();
+  if (!secured_) return context_refusal_;
   if (!login_) return login::Denied(std::string(kSecuredRefusal));
   if (!login_->done()) {
     return login::Denied(
@@ -262,6 +262,15 @@ void RpcSession::Fail(const RpcCall& call, int code, std::string_view exception,
   AppendFailure(call, ResponseHeader::FATAL, static_cast<ResponseHeader::ErrorCode>(code), exception, message, reply);
   Protect(reply, out);
   failure_ = std::move(message);
+}
+
+net::Refusal RefuseRpcClient(std::string_view received, const Status& why) {
+  RpcSession session(why);
+  session.Feed(received);
+  net::Refusal refusal;
+  session.Next(refusal.reply);
+  refusal.is_complete = session.ended();
+  return refusal;
 }
 
 void AppendResponse(const RpcCall& call, const MessageLite& response, std::string& out) {

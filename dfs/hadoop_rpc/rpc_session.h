@@ -15,6 +15,7 @@
 #include <string>
 #include <string_view>
 
+#include "common/net/port_rules.h"
 #include "dfs/hadoop_rpc/rpc_login.h"
 
 namespace tusk::dfs::hadoop {
@@ -39,6 +40,8 @@ class RpcSession {
  public:
   explicit RpcSession(bool secured) : secured_(secured) {}
   explicit RpcSession(RpcLogin::Options options) : secured_(true), login_(std::make_unique<RpcLogin>(std::move(options))) {}
+  // This one answers the first call with `refusal`.
+  explicit RpcSession(Status refusal) : secured_(false), context_refusal_(std::move(refusal)) {}
 
   // Takes the next bytes of the connection, beginning with kRpcMagic. Memory is bounded if Next is called until it returns nothing.
   void Feed(std::string_view bytes);
@@ -87,6 +90,9 @@ class RpcSession {
   std::string user_;
   std::string failure_;
 };
+
+// Answers a client that is not admitted. It is a net::RefusalWriter.
+net::Refusal RefuseRpcClient(std::string_view received, const Status& why);
 
 void AppendResponse(const RpcCall& call, const google::protobuf::MessageLite& response, std::string& out);
 // `exception` is the name of a Java class, such as "java.io.IOException".

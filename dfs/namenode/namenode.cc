@@ -18,6 +18,7 @@
 #include "common/security/token_registry.h"
 #include "coordination/master/master_group.h"
 #include "dfs/hadoop_rpc/namenode/server.h"
+#include "dfs/hadoop_rpc/rpc_session.h"
 #include "dfs/namenode/backup_service.h"
 #include "dfs/namenode/hadoop_backend.h"
 #include "dfs/namenode/level_service.h"
@@ -67,8 +68,9 @@ struct NameNode::Impl {
     TUSK_TRY(OpenAuditLog());
     hadoop_backend.emplace(BindService(*server, *member, metrics, audit.get()), [this] { return member->core(); });
     hadoop_server.emplace(*loop, *hadoop_backend, self.host);
-    server->HandOver(std::string(hadoop::kRpcMagic),
-                     [this](int fd, std::string_view received) { hadoop_server->Adopt(fd, received); });
+    server->HandOver(
+        std::string(hadoop::kRpcMagic), [this](int fd, std::string_view received) { hadoop_server->Adopt(fd, received); },
+        hadoop::RefuseRpcClient);
     ServeNamespaceBackups(*server, *member, *folder, backup_reader);
     ServeEditLevel(*server);
     TUSK_TRY(group->Attach(*member, *server));

@@ -139,10 +139,15 @@ Gateway::Gateway(Options options, observe::Metrics& metrics)
           metrics.Counter("tusk_s3gateway_server_errors_total", "Requests that have failed through no fault of the client.")),
       received_bytes_(metrics.Counter("tusk_s3gateway_received_bytes_total", "Bytes in the bodies of requests.")),
       sent_bytes_(metrics.Counter("tusk_s3gateway_sent_bytes_total", "Bytes in the bodies of replies.")),
-      users_(options_.connect),
-      names_(text::Join(options_.domains)) {}
+      users_(options_.connect) {}
 
 void Gateway::AddRoutes(http::HttpServer& server) {
+  std::string names;
+  for (const std::string& domain : options_.domains) names += domain + ",*." + domain + ",";
+  server.AddHostNames(names, "s3gateway.domains");
+  server.FormatRefusals("/", [](const http::Request& request, const Status& why) {
+    return ErrorDocument(request, Refuse(Error::kAccessDenied, why.message()), NewRequestId());
+  });
   for (const char* method : {"GET", "PUT", "POST", "DELETE", "OPTIONS"})
     server.Stream(method, "/", [this](http::Exchange& exchange) { Serve(exchange); });
   server.ShareAmongUsers([this](const http::Request& request) { return ClaimedUser(request, options_.domains); },
@@ -177,26 +182,10 @@ Result<Account> Gateway::FindAccount(const std::string& access_key) const {
   return Account{token->user, security::S3SecretKeyOf({*token, net::KeyOf(*options_.secret, *token)})};
 }
 
-// Without signatures, any web page could otherwise have a browser use the gateway.
-Status Gateway::CheckConnection(const http::Request& request, const S3Request& parsed) {
-  if (options_.secret)
-    return request.is_encrypted ? OkStatus()
-                                : Refuse(Error::kAccessDenied, "this cluster is secured; write https:// in the endpoint");
-  // Hadoop's client puts its audit record into Referer, so that header is no sign of a browser here.
-  http::Request sender;
-  for (const char* name : {"host", "origin", "sec-fetch-site", "sec-fetch-mode", "accept-language"}) {
-    if (const auto header = request.headers.find(name); header != request.headers.end()) sender.headers.insert(*header);
-  }
-  if (request.method != "GET" && request.method != "HEAD" && http::FromOtherSite(sender))
-    return Refuse(Error::kAccessDenied, "a page of another host may not change objects here");
-  if (parsed.has_bucket_in_host || names_.Reached(sender)) return OkStatus();
-  return Refuse(Error::kAccessDenied,
-                "the host is no known name of this gateway; use its address, or add the name to s3gateway.domains");
-}
-
 Status Gateway::Answer(http::Exchange& exchange, std::string* call_name) {
   TUSK_ASSIGN(S3Request request, ParseRequest(exchange.request(), options_.domains));
-  TUSK_TRY(CheckConnection(exchange.request(), request));
+  if (options_.secret && !exchange.request().is_encrypted)
+    return Refuse(Error::kAccessDenied, "this cluster is secured; write https:// in the endpoint");
   const Result<Caller> caller = Authenticate(
       &request, [this](const std::string& key) { return FindAccount(key); }, net::SecondsNow());
   if (!caller.ok()) {

@@ -10,7 +10,6 @@
 #include <vector>
 
 #include "common/http/http_server.h"
-#include "common/http/origin.h"
 #include "common/net/token.h"
 #include "common/observe/metrics.h"
 #include "dfs/client/users.h"
@@ -41,14 +40,12 @@ class Gateway {
   // Sets `call_name` as soon as it is known.
   Status Answer(http::Exchange& exchange, std::string* call_name);
   Result<Account> FindAccount(const std::string& access_key) const;
-  Status CheckConnection(const http::Request& request, const S3Request& parsed);
 
   const Options options_;
   observe::Metrics& metrics_;
   observe::Gauge& running_;
   observe::Counter &requests_, &server_errors_, &received_bytes_, &sent_bytes_;
   Users users_;
-  http::OwnNames names_;
 };
 
 }  // namespace tusk::dfs::s3gateway

@@ -61,7 +61,7 @@ Result<std::optional<login::Login>> ActingLogin(const http::Request& request, co
 
 }  // namespace
 
-Gateway::Gateway(Options options) : options_(std::move(options)), users_(options_.connect), names_(options_.http_names) {}
+Gateway::Gateway(Options options) : options_(std::move(options)), users_(options_.connect) {}
 
 Gateway::Options Gateway::OptionsFrom(const config::Config& config) {
   Options options;
@@ -82,6 +82,8 @@ Gateway::Options Gateway::OptionsFrom(const config::Config& config) {
 }
 
 void Gateway::AddRoutes(http::HttpServer& server) {
+  server.AddHostNames(options_.http_names, std::string(kHttpNames.name));
+  server.FormatRefusals(std::string(kPrefix), [](const http::Request&, const Status& why) { return ErrorResponse(why); });
   for (const char* method : {"GET", "PUT", "POST", "DELETE"}) {
     server.Stream(method, std::string(kPrefix), [this](http::Exchange& exchange) { Serve(exchange); });
   }
@@ -122,15 +124,6 @@ void Gateway::Serve(http::Exchange& exchange) {
   const std::string address = request.peer.substr(0, request.peer.rfind(':'));
   const std::string method = request.method == "HEAD" ? "GET" : request.method;
   const auto answer = [&]() -> Status {
-    if (method != "GET" && http::FromOtherSite(request)) {
-      return Status(Code::kPermissionDenied,
-                    "a page of another host may not change files here; the browser says that it sent this");
-    }
-    if (!names_.Reached(request)) {
-      return Status(Code::kPermissionDenied, request.headers.at("host") +
-                                                 " is no known name of this NameNode; if it is one, add it to dfs.http_names, "
-                                                 "else use its address");
-    }
     const Parameters parameters(request.query);
     TUSK_ASSIGN(const NamedOperation* operation, FindOperation(method, parameters.Text("op")));
     TUSK_ASSIGN(std::string user, parameters.User(options_.default_user));

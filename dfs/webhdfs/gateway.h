@@ -13,7 +13,6 @@
 
 #include "common/config/config.h"
 #include "common/http/http_server.h"
-#include "common/http/origin.h"
 #include "dfs/client/users.h"
 
 namespace tusk::dfs::webhdfs {
@@ -43,7 +42,6 @@ class Gateway {
 
   const Options options_;
   Users users_;
-  http::OwnNames names_;
   std::mutex mutex_;
   std::condition_variable transfer_ended_;
   size_t transfers_ = 0;

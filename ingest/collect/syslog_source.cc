@@ -1,6 +1,7 @@
 // Messages of syslog at one address, by UDP and TCP. The sockets are read only while a batch is gathered: senders by TCP wait when
 // the spool is full.
 #include <array>
+#include <optional>
 
 #include <boost/asio/detached.hpp>
 #include <boost/asio/io_context.hpp>
@@ -9,6 +10,7 @@
 #include <boost/asio/redirect_error.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include "common/base/try.h"
+#include "common/net/admission.h"
 #include "common/runtime/task.h"
 #include "ingest/collect/source.h"
 #include "ingest/collect/syslog_message.h"
@@ -22,6 +24,12 @@ constexpr size_t kMaxSenders = 1000;
 constexpr size_t kDatagramBytes = 64 << 10;
 constexpr int kWaitingDatagramBytes = 8 << 20;  // in the kernel while a batch is synced; it grants up to net.core.rmem_max
 
+// The policy knows only IPv4, so no other address of IPv6 than its loopback is ever trusted.
+std::optional<uint32_t> AsIpv4(const ip::address& address) {
+  if (address.is_loopback()) return net::kLoopbackAddress;
+  return address.is_v4() ? std::optional<uint32_t>(address.to_v4().to_uint()) : std::nullopt;
+}
+
 class SyslogSource final : public Source {
  public:
   explicit SyslogSource(const SourceOptions& options)
@@ -30,6 +38,13 @@ class SyslogSource final : public Source {
   Status Listen(const net::Endpoint& local) {
     try {
       const ip::tcp::endpoint address = *ip::tcp::resolver(loop_).resolve(local.host, std::to_string(local.port)).begin();
+      const std::string what = "cannot listen for syslog at " + local.ToString();
+      const std::optional<uint32_t> own = AsIpv4(address.address());
+      if (!own) return InvalidArgument(what + ": it is an address of IPv6; use one of IPv4");
+      if (!policy_->CheckListeningAddress(*own).ok()) {
+        return FailedPrecondition(what + ": syslog has no authentication; list the senders' networks in " +
+                                  std::string(net::kTrustedNetworksName) + ", or listen at 127.0.0.1");
+      }
       connections_ = ip::tcp::acceptor(loop_, address);
       datagrams_ = ip::udp::socket(loop_, ip::udp::endpoint(address.address(), address.port()));
       datagrams_.set_option(ip::udp::socket::receive_buffer_size(kWaitingDatagramBytes));
@@ -52,19 +67,32 @@ class SyslogSource final : public Source {
   bool ended() const override { return once_; }
 
  private:
+  // As with /dev/log, every local account may send: a sender learns nothing, and its socket is often gone when its message is read.
+  bool AdmitsSender(const ip::address& sender) {
+    const std::optional<uint32_t> address = AsIpv4(sender);
+    if (address && (net::IsLoopbackAddress(*address) || policy_->TrustsAddress(*address))) return true;
+    warn_(Status(Code::kPermissionDenied, "syslog messages from outside " + std::string(net::kTrustedNetworksName) +
+                                              " are dropped; add the sender's network to that setting"));
+    return false;
+  }
+
   Task<void> TakeDatagrams() {
     RecordSplitter splitter(format_, columns_);
     while (true) {
       boost::system::error_code error;
-      const size_t size = co_await datagrams_.async_receive(boost::asio::buffer(datagram_), Or(error));
-      Add({datagram_.data(), size}, splitter);
+      ip::udp::endpoint from;
+      const size_t size = co_await datagrams_.async_receive_from(boost::asio::buffer(datagram_), from, Or(error));
+      if (!error && AdmitsSender(from.address())) Add({datagram_.data(), size}, splitter);
     }
   }
 
   Task<void> Accept() {
     while (true) {
       boost::system::error_code error;
-      ip::tcp::socket sender = co_await connections_.async_accept(Or(error));
+      ip::tcp::endpoint from;
+      ip::tcp::socket sender(loop_);
+      co_await connections_.async_accept(sender, from, Or(error));
+      if (!error && !AdmitsSender(from.address())) continue;
       if (error) {
         warn_(IoError("cannot take a connection of syslog: " + error.message()));
         boost::asio::steady_timer pause(loop_, kGatherTime);
@@ -106,6 +134,7 @@ class SyslogSource final : public Source {
   const std::vector<std::string> columns_;
   const bool once_;
   const WarningHandler warn_;
+  const std::shared_ptr<const net::AdmissionPolicy> policy_ = net::AdmissionPolicyInUse();
   std::vector<char> datagram_ = std::vector<char>(kDatagramBytes);
   size_t senders_ = 0;
   Batch* batch_ = nullptr;

@@ -8,6 +8,7 @@
 #include "common/base/json_writer.h"
 #include "common/base/login_name.h"
 #include "common/base/try.h"
+#include "common/grpc/refusal.h"
 #include "common/grpc/session.h"
 #include "common/http/http_server.h"
 #include "common/http/monitoring_targets.h"
@@ -83,7 +84,8 @@ class RunningServer final : public Server {
     options_.max_calls_per_connection += static_cast<uint32_t>(config_.Get(kIngestConnections));
     options_.stall_timeout = config_.Get(kIngestIdleTimeout);
     const auto open = [this](serve::Link link) { return std::make_shared<serve::GrpcSession>(std::move(link), options_); };
-    TUSK_TRY(server_.Listen({endpoint, open, credentials}).WithContext("ingest.address"));
+    TUSK_TRY(server_.Listen({endpoint, open, net::OwnProtocolRules(serve::RefuseGrpcCalls), credentials})
+                 .WithContext("ingest.address"));
     sweeper_ = std::jthread([this](const std::stop_token& stop) { Sweep(stop); });
 
     http::AddDaemonPagesForUsers(http_, {.title = "Ingest", .metrics = &metrics_.registry},

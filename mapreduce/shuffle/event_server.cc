@@ -12,6 +12,7 @@
 #include <cerrno>
 
 #include "common/base/try.h"
+#include "common/net/admission.h"
 
 namespace tusk::mr {
 namespace {
@@ -86,7 +87,9 @@ void EventServer::Accept(const Listener& listener) {
       return;
     }
     if (fd < 0) break;
-    std::unique_ptr<Session> session = listener.make_session(net::Socket(fd));
+    net::Socket socket(fd);
+    if (!net::AdmitOrRefuse(fd, listener.rules)) continue;
+    std::unique_ptr<Session> session = listener.make_session(std::move(socket));
     const std::lock_guard lock(mutex_);
     if (const Status watched = Watch(EPOLL_CTL_ADD, fd, kOnceReadable); !watched.ok()) {
       LOG(ERROR) << options_.thread_name << ": " << watched;

@@ -19,6 +19,7 @@
 
 #include "common/base/clock.h"
 #include "common/net/local_socket.h"
+#include "common/net/port_rules.h"
 
 namespace tusk::mr {
 
@@ -36,6 +37,7 @@ class EventServer {
     // It must not block, and neither do the sockets that it accepts.
     net::Descriptor socket;
     std::function<std::unique_ptr<Session>(net::Socket)> make_session;
+    net::PortRules rules = {};
   };
   struct Options {
     // At most 15 bytes.

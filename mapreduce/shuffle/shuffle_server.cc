@@ -117,7 +117,7 @@ struct ShuffleServer::Impl {
       if (!is_local) static_cast<void>(socket.Apply(context.options.socket));
       return std::make_unique<ShuffleSession>(context, std::move(socket), is_local);
     };
-    return {std::move(listening), make_session};
+    return {std::move(listening), make_session, net::OwnProtocolRules()};
   }
 
   ShuffleContext context;

@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "common/base/try.h"
+#include "common/net/admission_policy.h"
 #include "common/net/wire_security.h"
 #include "common/security/use_security.h"
 #include "common/text/ascii.h"
@@ -40,12 +41,13 @@ Result<std::string> MakeCanonicalDirectory(const std::string& path) {
 
 }  // namespace
 
-std::vector<std::string> TabletClientVariables(const config::Config& config) {
+std::vector<std::string> VariablesOfAllTasks(const config::Config& config) {
   std::vector<std::string> variables;
   for (const auto& setting : config.Show()) {
     const std::string& name = setting.name;
     if (setting.origin != "default" &&
-        (name == "tablets.servers" || name == "tablets.address" || name == "tablets.client_timeout")) {
+        (name == "tablets.servers" || name == "tablets.address" || name == "tablets.client_timeout" ||
+         name == net::kTrustedAccountsName || name == net::kTrustedNetworksName || name == net::kHostNamesName)) {
       variables.push_back(SettingAsVariable(name + "=" + setting.value));
     }
   }

@@ -21,8 +21,9 @@ struct IsolatedJob {
   std::shared_ptr<const Sandbox> sandbox;
 };
 
-// Returns the variables by which a task's client of sorted tables finds the servers. Job binaries would refuse them as flags.
-std::vector<std::string> TabletClientVariables(const config::Config& config);
+// Returns the variables that tell a task where the tablet servers are, and whom its own ports serve. Job binaries would refuse them
+// as flags.
+std::vector<std::string> VariablesOfAllTasks(const config::Config& config);
 
 class TaskIsolation {
  public:

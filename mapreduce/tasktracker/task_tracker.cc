@@ -151,7 +151,7 @@ void TaskTracker::Impl::StartRunners() {
   Runner::Options options;
   options.host_arguments = [this] { return HostArguments(config, endpoint); };
   options.setting_flags = [this](const std::string& binary) { return SettingFlagsFor(binary, config); };
-  options.environment = TabletClientVariables(config);
+  options.environment = VariablesOfAllTasks(config);
   options.isolation = isolation.get();
   options.memory_groups = config.Get(kCgroup);
   options.log_url = "http://" + http_endpoint.ToString() + "/logs/";

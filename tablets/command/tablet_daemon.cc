@@ -14,6 +14,7 @@
 #include "common/base/try.h"
 #include "common/cli/daemon.h"
 #include "common/cli/exit_code.h"
+#include "common/grpc/refusal.h"
 #include "common/grpc/session.h"
 #include "common/http/http_server.h"
 #include "common/http/user_status.h"
@@ -142,7 +143,7 @@ class TabletDaemon {
     };
     TUSK_ASSIGN(const net::Endpoint endpoint, net::ParseEndpoint(config.Get(kTabletAddress)));
     const auto open = [this](serve::Link link) { return std::make_shared<serve::GrpcSession>(std::move(link), grpc_); };
-    return ports_.Listen({endpoint, open, tls}).WithContext("tablets.address");
+    return ports_.Listen({endpoint, open, net::OwnProtocolRules(serve::RefuseGrpcCalls), tls}).WithContext("tablets.address");
   }
 
   Task<grpc::Status> Answer(serve::GrpcCall* call) {

@@ -9,6 +9,7 @@
 #include "common/net/idle_socket.h"
 #include "common/net/wire_security.h"
 #include "common/serve/call_resources.h"
+#include "common/thrift/refusal.h"
 #include "tablets/hbase/calls.h"
 #include "tablets/protocol/settings.h"
 
@@ -47,7 +48,7 @@ Status ThriftServer::Start(const config::Config& config) {
   const Result<net::Endpoint> endpoint =
       has_host ? net::ParseEndpoint(address) : net::ParseEndpoint(own.host + address, kDefaultThriftPort);
   if (!endpoint.ok()) return endpoint.status().WithContext("tablets.thrift_address must be HOST:PORT, :PORT or off");
-  const Status started = connections_.Start(*endpoint);
+  const Status started = connections_.Start(*endpoint, {.refuse = thrift::RefuseFirstCall(RefuseCall)});
   if (started.code() != Code::kAlreadyExists) return started.WithContext("tablets.thrift_address");
   return AlreadyExists("cannot serve HBase's Thrift API at " + endpoint->ToString() +
                        ": the port is in use, perhaps by another tablet server or by Prometheus; set tablets.thrift_address to "

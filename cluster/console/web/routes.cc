@@ -1,5 +1,7 @@
 #include "cluster/console/web/routes.h"
 
+#include "common/http/origin.h"
+
 namespace tusk::console {
 namespace {
 
@@ -49,12 +51,7 @@ void Routes::AddStream(std::string method, std::string path_prefix, bool is_page
 }
 
 Result<Caller> Routes::Admit(const http::Request& request, bool is_page) {
-  // With TLS, the certificate proves the name.
-  if (!rules_.secret && !own_names_.Reached(request)) {
-    return Status(Code::kPermissionDenied,
-                  "the browser has reached the console by a name that it does not know; use its address, or add the name to "
-                  "console.host_names");
-  }
+  // The server has refused all but GET and HEAD. Here a GET can run a statement or take long.
   if (http::FromOtherSite(request) && !(is_page && MayBeNavigation(request)))
     return Status(Code::kPermissionDenied, "a page of another site may not send this request; open the console itself");
   return IdentifyCaller(request, rules_, net::SecondsNow());

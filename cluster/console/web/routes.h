@@ -10,7 +10,6 @@
 
 #include "cluster/console/web/caller.h"
 #include "common/http/http_server.h"
-#include "common/http/origin.h"
 
 namespace tusk::console {
 
@@ -19,8 +18,8 @@ class Routes {
   using Handler = std::function<http::Response(const http::Request&, const Caller&)>;
   using StreamHandler = std::function<void(http::Exchange&, const Caller&)>;
 
-  Routes(http::HttpServer& server, LoginRules rules, const std::string& host_names)
-      : server_(server), rules_(std::move(rules)), own_names_(host_names) {
+  Routes(http::HttpServer& server, LoginRules rules, const std::string& host_names) : server_(server), rules_(std::move(rules)) {
+    server.AddHostNames(host_names, "console.host_names");
     ShareAmongUsers();
   }
 
@@ -37,7 +36,6 @@ class Routes {
 
   http::HttpServer& server_;
   const LoginRules rules_;
-  http::OwnNames own_names_;
 };
 
 }  // namespace tusk::console

@@ -31,14 +31,35 @@ DataPortProtocol PeekProtocol(const net::Socket& socket) {
   return size == std::ssize(greeting) ? ProtocolOf(greeting) : DataPortProtocol::kTusk;
 }
 
+std::string HadoopDataRefusal(DataPortProtocol protocol, const Status& why) {
+  using SaslMessage = proto::DataTransferEncryptorMessage;
+  std::string bytes;
+  if (protocol == DataPortProtocol::kSasl) {
+    SaslMessage refusal;
+    refusal.set_status(why.code() == Code::kNotFound ? SaslMessage::ERROR_UNKNOWN_KEY : SaslMessage::ERROR);
+    refusal.set_message(why.message());
+    hadoop::AppendDelimited(refusal, bytes);
+  } else {
+    // ERROR_ACCESS_TOKEN would make the client try again with a new token.
+    hadoop::AppendDelimited(ResponseOf(FailedPrecondition(why.message())), bytes);
+  }
+  return bytes;
+}
+
+// It is framed as in common/net/message_stream.h.
+std::string OwnDataRefusal(const Status& why) {
+  capnp::MallocMessageBuilder message;
+  auto reply = message.initRoot<wire::DataReply>();
+  reply.setCode(static_cast<uint16_t>(why.code()));
+  reply.setMessage(why.message().c_str());
+  const kj::Array<capnp::word> words = capnp::messageToFlatArray(message);
+  const auto size = static_cast<uint32_t>(words.asChars().size());
+  return std::string(reinterpret_cast<const char*>(&size), sizeof(size)).append(words.asChars().begin(), size);
+}
+
 Status RefuseDataClient(ClientStream& stream, DataPortProtocol protocol, Status why) {
-  using Refusal = proto::DataTransferEncryptorMessage;
-  Refusal refusal;
-  refusal.set_status(why.code() == Code::kNotFound ? Refusal::ERROR_UNKNOWN_KEY : Refusal::ERROR);
-  refusal.set_message(why.message());
-  // ERROR_ACCESS_TOKEN would make the client try again with a new token.
-  TUSK_TRY(protocol == DataPortProtocol::kSasl ? WriteDelimited(stream, refusal)
-                                               : WriteDelimited(stream, ResponseOf(FailedPrecondition(why.message()))));
+  std::string refusal = HadoopDataRefusal(protocol, why);
+  TUSK_TRY(stream.Write(refusal));
   EndAfterError(stream.socket());
   return why;
 }
@@ -89,6 +110,13 @@ void ServeDataPort(PipelineContext& context, net::Socket& socket, CountedConnect
   const DataPortProtocol protocol = PeekProtocol(socket);
   if (protocol == DataPortProtocol::kTusk) return ServeConnection(context, socket, connection);
   ServeAndLog(context, socket, protocol, connection);
+}
+
+net::Refusal RefuseDataPortClient(std::string_view received, const Status& why) {
+  if (received.size() < kGreetingBytes) return {};
+  const DataPortProtocol protocol = ProtocolOf(std::as_bytes(std::span(received)).first<kGreetingBytes>());
+  if (protocol == DataPortProtocol::kRpc) return hadoop::RefuseRpcClient(received, why);
+  return {protocol == DataPortProtocol::kTusk ? OwnDataRefusal(why) : HadoopDataRefusal(protocol, why), true};
 }
 
 void ServeIpcPort(PipelineContext& context, net::Socket& socket) {

@@ -1,10 +1,13 @@
 #include "mapreduce/datastream/program/status_server.h"
 
+#include <glog/logging.h>
+
 #include <algorithm>
 #include <map>
 #include <optional>
 
 #include "common/base/clock.h"
+#include "common/net/wire_security.h"
 #include "mapreduce/datastream/checkpoint/bad_record.h"
 
 namespace tusk::stream {
@@ -78,7 +81,7 @@ StatusServer::StatusServer(std::string name, uint32_t tasks)
       last_batch_(metrics_.Gauge("tusk_stream_last_batch_timestamp_seconds", "When the last batch was committed, since 1970.")),
       at_work_since_(metrics_.Gauge("tusk_stream_at_work_since_timestamp_seconds",
                                     "Begin of the batch under way, or of the wait for tasks to run it; 0: neither.")),
-      server_({.name = "stream", .threads = 1}) {
+      server_({.name = "stream", .threads = 1, .has_own_login = net::WireSecurity::InUse() != nullptr}) {
   status_.name = std::move(name);
   status_.tasks = tasks;
 }
@@ -88,6 +91,7 @@ StatusServer::~StatusServer() { server_.Stop(); }
 Status StatusServer::Start(const std::string& host, const std::string& key) {
   host_ = host;
   is_private_ = !key.empty();
+  CHECK(is_private_ || net::WireSecurity::InUse() == nullptr) << "on a secured cluster, the key is what guards the page";
   http::DaemonPages pages{.title = "Stream " + status_.name, .metrics = &metrics_};
   if (!is_private_) pages.status_json = [this] { return StatusJson(); };
   http::AddDaemonPages(server_, std::move(pages));

@@ -15,6 +15,7 @@
 #include "common/http/http_server.h"
 #include "common/http/monitoring_targets.h"
 #include "common/http/user_status.h"
+#include "common/net/admission.h"
 #include "common/net/socket_address.h"
 #include "common/net/token_state.h"
 #include "common/net/wire_security.h"
@@ -29,6 +30,7 @@
 #include "sqlgateway/server/gateway/compactor.h"
 #include "sqlgateway/server/gateway/metastore_server.h"
 #include "sqlgateway/server/gateway/pages.h"
+#include "sqlgateway/server/gateway/refusal.h"
 #include "sqlgateway/server/gateway/session.h"
 #include "sqlgateway/server/gateway/workers.h"
 #include "sqlgateway/storage/remote/subscription.h"
@@ -139,6 +141,7 @@ struct Gateway::Impl {
   std::optional<dfs::Poller<std::vector<FailingView>>> view_monitor;
   http::HttpServer http{{.name = "sqlgateway"}};
   net::Endpoint endpoint, http_endpoint;
+  net::PortRules port_rules{.refuse = RefuseStartup};
   boost::asio::ip::tcp::acceptor acceptor{loop.context()};
 
   // Loop:
@@ -197,6 +200,7 @@ Status Gateway::Impl::Open() {
         "the cluster is secured, but SQL could not verify a user, because tokens need the cluster's secret; set "
         "security.secret_file, or set sql.authentication to scram-sha-256 and name the passwords in sql.users_file");
   }
+  port_rules.authenticates = rules.users != nullptr || rules.check_password != nullptr;
   if (rules.logins != nullptr) login_work.emplace(WorkerPool::Options{.name = "logins", .threads = 8, .queue_limit = 256});
   const auto run_blocking = [this](std::function<void()> work, std::function<void()> then) {
     return login_work->TrySubmit([this, work = std::move(work), then = std::move(then)]() mutable {
@@ -224,7 +228,7 @@ Status Gateway::Impl::Open() {
 
   TUSK_ASSIGN(endpoint, net::ParseEndpoint(config.Get(kGatewayAddress)));
   TUSK_ASSIGN(http_endpoint, net::ParseEndpoint(config.Get(kGatewayHttpAddress)));
-  const auto listening = net::OpenListeningSocket(endpoint, kBacklog);
+  const auto listening = net::OpenListeningSocket(endpoint, kBacklog, port_rules);
   if (!listening.ok()) return listening.status().WithContext("sql.address");
   endpoint.port = listening->port;
   loop.CallBlocking([&] {
@@ -261,7 +265,7 @@ Task<void> Gateway::Impl::AcceptForever() {
       if (!slept.ok()) co_return;
       continue;
     }
-    Take(std::move(socket));
+    if (net::AdmitOrRefuse(socket.native_handle(), port_rules)) Take(std::move(socket));
   }
 }
 

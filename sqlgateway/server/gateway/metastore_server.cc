@@ -5,6 +5,7 @@
 #include "common/base/try.h"
 #include "common/net/idle_socket.h"
 #include "common/net/wire_security.h"
+#include "common/thrift/refusal.h"
 #include "dfs/client/file_system.h"
 #include "sqlgateway/values/protocol/metastore_settings.h"
 #include "sqlgateway/values/protocol/settings.h"
@@ -51,7 +52,8 @@ Status MetastoreServer::Start(const config::Config& config, const std::string& h
   if (!config.Has(kMetastorePort) || config.Get(kMetastorePort) == 0) return OkStatus();
   if (net::WireSecurity::InUse() != nullptr) logins_ = login::Logins::InUse();
   TUSK_TRY(CheckMetastoreSettings(config, logins_));
-  return connections_.Start({host, static_cast<uint16_t>(config.Get(kMetastorePort))}).WithContext("metastore.port");
+  const net::PortRules rules{logins_ != nullptr, thrift::RefuseFirstCall(metastore::EncodeFailure)};
+  return connections_.Start({host, static_cast<uint16_t>(config.Get(kMetastorePort))}, rules).WithContext("metastore.port");
 }
 
 void MetastoreServer::Stop() {

@@ -4,6 +4,7 @@
 
 #include "common/grpc/call.h"
 #include "common/net/wire_security.h"
+#include "tablets/hbase/rpc/refusal.h"
 #include "tablets/protocol/hbase_settings.h"
 #include "tablets/protocol/settings.h"
 
@@ -45,8 +46,8 @@ Status RpcPort::Start(const config::Config& config, serve::ProtocolServer& ports
   for (const auto add : {AddRowCalls, AddScanCalls, AddTableCalls, AddNamespaceCalls, AddClusterCalls}) add(services_);
   options_.handler = [this](RpcCall* call) { return Answer(call); };
   options_.stall_timeout = config.Get(kTabletSendTimeout);
-  TUSK_TRY(ports.Listen({endpoint, [this](serve::Link link) { return RpcSession::Open(std::move(link), options_); }})
-               .WithContext("hbase.port"));
+  const auto open = [this](serve::Link link) { return RpcSession::Open(std::move(link), options_); };
+  TUSK_TRY(ports.Listen({endpoint, open, {options_.logins != nullptr, RefuseRpcClient}}).WithContext("hbase.port"));
   publisher_ = std::jthread([this, znodes](const std::stop_token& stop) { KeepZnodes(znodes, stop); });
   return OkStatus();
 }

@@ -38,7 +38,8 @@ TEST(FromOtherSite, ElseTheReferer) {
 }
 
 bool Reached(const std::string& host, const std::string& sign = "accept-language") {
-  OwnNames names("data.example.com, files.example.com");
+  OwnNames names;
+  names.Add("data.example.com, files.example.com, *.s3.example.com");
   Request request;
   request.headers = {{"host", host}};
   if (!sign.empty()) request.headers.emplace(sign, "en");
@@ -58,9 +59,16 @@ TEST(OwnNames, OtherNamesMustBeKnownWhereABrowserUsesThem) {
   EXPECT_TRUE(Reached("evil.example", "")) << "a program is nobody's page";
 }
 
+TEST(OwnNames, AStarStandsForAllNamesBelowADomain) {
+  EXPECT_TRUE(Reached("logs.s3.example.com:9000"));
+  EXPECT_TRUE(Reached("my.logs.S3.example.com"));
+  EXPECT_FALSE(Reached("s3.example.com"));
+  EXPECT_FALSE(Reached("evils3.example.com"));
+}
+
 // What fetch of Node 20 sends, and a page that would look like it.
 TEST(OwnNames, NodesFetchIsNoPage) {
-  OwnNames names("");
+  const OwnNames names;
   Request request;
   request.headers = {{"host", "files.example.com:9870"},
                      {"accept", "*/*"},

@@ -1,0 +1,118 @@
+#include "common/net/admission.h"
+
+#include <fcntl.h>
+#include <glog/logging.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <mutex>
+
+#include "common/base/clock.h"
+#include "common/base/try.h"
+#include "common/net/local_accounts.h"
+#include "common/net/peer_account.h"
+#include "common/net/refused_connections.h"
+#include "common/net/socket_address.h"
+#include "common/net/wire_security.h"
+
+namespace tusk::net {
+namespace {
+
+constexpr std::chrono::seconds kRefusalLogInterval{10};
+
+struct ProcessAdmission {
+  std::mutex mutex;
+  std::shared_ptr<const AdmissionPolicy> policy = std::make_shared<const AdmissionPolicy>();
+  std::string host_names;
+  TimePoint next_log = TimePoint::min();
+};
+
+// It is never destroyed, because servers may outlive static objects.
+ProcessAdmission& AdmissionOfProcess() {
+  static auto* const admission = new ProcessAdmission;
+  return *admission;
+}
+
+// A program that only tries whether the port is open is not worth a warning.
+bool HasLeftSilently(int fd) {
+  char byte = 0;
+  const ssize_t got = ::recv(fd, &byte, 1, MSG_PEEK | MSG_DONTWAIT);
+  return got == 0 || (got < 0 && errno != EAGAIN);
+}
+
+}  // namespace
+
+PortRules OwnProtocolRules(RefusalWriter refuse) { return {WireSecurity::InUse() != nullptr, std::move(refuse)}; }
+
+void UseAdmissionPolicy(AdmissionPolicy policy) {
+  const std::lock_guard lock(AdmissionOfProcess().mutex);
+  AdmissionOfProcess().policy = std::make_shared<const AdmissionPolicy>(std::move(policy));
+}
+
+std::shared_ptr<const AdmissionPolicy> AdmissionPolicyInUse() {
+  const std::lock_guard lock(AdmissionOfProcess().mutex);
+  return AdmissionOfProcess().policy;
+}
+
+void UseHostNames(std::string names) {
+  const std::lock_guard lock(AdmissionOfProcess().mutex);
+  AdmissionOfProcess().host_names = std::move(names);
+}
+
+std::string HostNamesInUse() {
+  const std::lock_guard lock(AdmissionOfProcess().mutex);
+  return AdmissionOfProcess().host_names;
+}
+
+Status CheckListeningSocket(int fd, uint32_t address, const PortRules& rules) {
+  // A secured cluster works without its few ports that have no authentication. They stay closed to strangers.
+  if (rules.authenticates || WireSecurity::InUse() != nullptr) return OkStatus();
+  const auto policy = AdmissionPolicyInUse();
+  TUSK_TRY(policy->CheckListeningAddress(address));
+  // Local clients come from 127.0.0.1, or else from the address that they connect to.
+  if (policy->TrustsAddress(IsLoopbackAddress(address) || address == INADDR_ANY ? kLoopbackAddress : address)) return OkStatus();
+  const Status can_ask = CheckPeersCanBeFound(fd);
+  if (can_ask.code() != Code::kFailedPrecondition) return can_ask;
+  return FailedPrecondition("local accounts cannot be told apart, because " + can_ask.message() +
+                            "; secure the cluster, or admit them all with 127.0.0.0/8 and this machine's address in " +
+                            std::string(kTrustedNetworksName));
+}
+
+Status CheckPeer(int fd) {
+  sockaddr_in peer{};
+  socklen_t length = sizeof(peer);
+  if (::getpeername(fd, reinterpret_cast<sockaddr*>(&peer), &length) != 0) return Unavailable("the peer has gone");
+  if (peer.sin_family != AF_INET && peer.sin_family != AF_UNIX) return {Code::kPermissionDenied, "only IPv4 is served"};
+  const uint32_t address = peer.sin_family == AF_UNIX ? kLoopbackAddress : ntohl(peer.sin_addr.s_addr);
+  return AdmissionPolicyInUse()->Admit({address, [fd] { return FindPeerUid(fd); }, FindLocalAccount}, ::geteuid());
+}
+
+void LogRefusal(int fd, const Status& why) {
+  {
+    ProcessAdmission& admission = AdmissionOfProcess();
+    const TimePoint now = Clock::System().Now();
+    const std::lock_guard lock(admission.mutex);
+    if (now < admission.next_log) return;
+    admission.next_log = now + kRefusalLogInterval;
+  }
+  sockaddr_in own{};
+  socklen_t length = sizeof(own);
+  const bool is_tcp = ::getsockname(fd, reinterpret_cast<sockaddr*>(&own), &length) == 0 && own.sin_family == AF_INET;
+  LOG(WARNING) << "refused a client at " << (is_tcp ? ToText(own) : "a Unix socket") << ": " << why.message();
+}
+
+bool AdmitOrRefuse(int fd, const PortRules& rules) {
+  if (rules.authenticates) return true;
+  Status admitted = CheckPeer(fd);
+  if (admitted.ok()) return true;
+  if (HasLeftSilently(fd)) return false;
+  LogRefusal(fd, admitted);
+  // Clients of all protocols connect again after a closed connection, which is what an undecided peer should do.
+  if (!rules.refuse || admitted.code() == Code::kUnavailable) return false;
+  if (Descriptor copy(::fcntl(fd, F_DUPFD_CLOEXEC, 0)); copy.valid())
+    SendRefusal(std::move(copy), rules.refuse, std::move(admitted));
+  return false;
+}
+
+}  // namespace tusk::net
