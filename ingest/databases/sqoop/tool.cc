@@ -12,7 +12,9 @@
 #include "common/compress/unpacker.h"
 #include "common/rpc/leader_client.h"
 #include "common/security/use_security.h"
+#include "common/text/sql_template.h"
 #include "dfs/client/uri.h"
+#include "dfs/protocol/settings.h"
 #include "dfs/protocol/user_path.h"
 #include "sqlgateway/values/protocol/settings.h"
 
@@ -73,6 +75,8 @@ Result<std::unique_ptr<PostgresConnection>> ConnectToGateway(const config::Confi
     address.host = gateways.at(i).host;
     address.port = gateways[i].port;
     auto connection = PostgresConnection::Open(address, "Tusk's SQL gateway");
+    // The gateway writes the files of Parquet and Avro.
+    if (connection.ok()) TUSK_TRY((*connection)->Execute(FormatSql("SET tusk.umask = {}", SqlString(config.Get(dfs::kUmask)))));
     if (connection.ok() || i + 1 == gateways.size()) return connection;
   }
 }
