@@ -32,6 +32,18 @@ class Commands(FlowTest):
         for line in ("a local file", "from the DFS", "warning", "got O'Brien; $(exit 1) as ann", "<O'Brien; $(exit 1)> and O'Brien; $(exit 1)"):
             self.assertIn(line + "\n", log)
 
+    def test_steps_have_the_umask_of_whoever_added_the_flow(self) -> None:
+        file = self.cluster.write("masked", """
+            step.put.run = "tusk dfs -touchz /masked/put"
+            step.export.sql = "COPY (SELECT 1) TO 'dfs:///masked/export.csv'"
+            """)
+        self.cluster.tusk("dfs", "-mkdir", "/masked")
+        self.cluster.tusk("flow", "add", file, env={"TUSK_DFS_UMASK": "027"})
+        self.cluster.kill("scheduler")
+        self.cluster.restart("scheduler")
+        self.cluster.tusk("flow", "run", "masked", DAY)
+        self.assertEqual(self.cluster.tusk("dfs", "-stat", "%a", "/masked/*").split(), ["640", "640"])
+
     def test_a_failure_names_its_cause_and_only_the_failed_step_is_rerun(self) -> None:
         count, gate = self.cluster.scratch / "count", self.cluster.scratch / "gate"
         self.cluster.add("repair", f"""

@@ -107,7 +107,32 @@ class OutputAttributes(unittest.TestCase):
         # The rows are staged beside the directory.
         cluster.tusk("dfs", "-mkdir", f"/{self._testMethodName}")
         cluster.tusk("dfs", "-chmod", "777", f"/{self._testMethodName}")
-        self.check(lambda directory: ann("sql", "-c", f"COPY (SELECT 1 AS n, 'a' AS k) TO 'dfs://{directory}/' (FORMAT csv, PARTITION_BY (k))"), env={})
+        self.check(lambda directory: ann("sql", "-c", f"COPY (SELECT 1 AS n, 'a' AS k) TO 'dfs://{directory}/' (FORMAT csv, PARTITION_BY (k))", env=PRIVATE))
+
+    def test_copy_to_new_files_and_directories(self):
+        def write(directory):
+            ann("sql", "-c", f"COPY (SELECT 1) TO 'dfs://{directory}/new/file.csv'", "-c", "RESET ALL", "-c", "SET tusk.mode = batch",
+                "-c", f"COPY (SELECT 1 AS n, 'a' AS k) TO 'dfs://{directory}/more/parts/' (FORMAT parquet, PARTITION_BY (k))", env=PRIVATE)
+            # These options take the place of the command's.
+            ann("sql", "-d", "dbname=tusk options=-cjit=off", "-c", f"COPY (SELECT 1) TO 'dfs://{directory}/by_string.csv'", env=PRIVATE)
+        self.check(write)
+
+    def test_other_clients_set_their_umask_or_get_the_gateways(self):
+        def mode_after(setting):
+            cluster.sql("ann", setting, "COPY (SELECT 1) TO 'dfs:///user/ann/export.csv'")
+            return cluster.tusk("dfs", "-stat", "%a", "/user/ann/export.csv").strip()
+        self.assertEqual([mode_after(f"SET tusk.umask = '{bits}'") for bits in ("077", "002", "")], ["600", "664", "644"])
+        self.assertIn("22023", cluster.psql("ann", "SET tusk.umask = '9'").stderr)
+        self.assertIn("octal", cluster.refused("sql", "-c", "COPY (SELECT 1) TO 'dfs:///refused.csv'", env={"PGOPTIONS": "-c tusk.umask=private"}))
+
+    def test_external_table_and_added_partition(self):
+        def write(directory):
+            table = "made_" + directory.rsplit("/", 1)[1]
+            ann("hive", "-e", f"""CREATE EXTERNAL TABLE {table} (n INT) PARTITIONED BY (a STRING, b STRING) LOCATION '{directory}/new/table';
+                                  ALTER TABLE {table} ADD PARTITION (a='1', b='1');
+                                  INSERT INTO {table} PARTITION (a='1', b='1') SELECT 1;
+                                  ALTER TABLE {table} PARTITION (a='1', b='1') RENAME TO PARTITION (a='2', b='2')""", env=PRIVATE)
+        self.check(write)
 
     def test_table(self):
         schema = cluster.setting("sql.warehouse") + "/sales"

@@ -21,7 +21,7 @@ std::string ValueOf(const Parameters& parameters, std::string_view keyword) {
 class ConnectionParameters : public testing::Test {
  protected:
   void SetUp() override {
-    for (const char* name : {"PGHOST", "PGHOSTADDR", "PGPORT", "PGUSER", "PGSERVICE"}) ::unsetenv(name);
+    for (const char* name : {"PGHOST", "PGHOSTADDR", "PGPORT", "PGUSER", "PGSERVICE", "PGOPTIONS"}) ::unsetenv(name);
   }
 };
 
@@ -40,6 +40,14 @@ TEST_F(ConnectionParameters, LeaveToLibpqWhatItsVariablesSay) {
   EXPECT_EQ(ValueOf(parameters, "port"), "5433");
   EXPECT_EQ(ValueOf(parameters, "user"), "");
   EXPECT_EQ(ValueOf(ParametersOf(Target{.host = "here", .address = "10.0.0.7:5433"}), "host"), "here");
+}
+
+TEST_F(ConnectionParameters, CarryTheUmaskBeforeTheUsersOwnOptions) {
+  EXPECT_EQ(ValueOf(ParametersOf(Target{.address = "10.0.0.7:5433", .umask = 022}), "options"), "-c tusk.umask=022");
+  EXPECT_EQ(ValueOf(ParametersOf(Target{.host = "pooler", .umask = 022}), "options"), "");
+  ::setenv("PGOPTIONS", "-c search_path=sales", 1);
+  EXPECT_EQ(ValueOf(ParametersOf(Target{.host = "pooler", .umask = 077}), "options"), "-c tusk.umask=077 -c search_path=sales");
+  ::unsetenv("PGOPTIONS");
 }
 
 // libpq refuses this sslmode before it opens a socket.
