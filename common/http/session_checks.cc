@@ -56,7 +56,7 @@ void Session::CheckSender() {
                                                       shared_.names_setting});
   }
   if (request_->method != "GET" && request_->method != "HEAD" && FromOtherSite(signs))
-    return RefuseSender({Code::kPermissionDenied, "a page of another site may not change anything here"});
+    return RefuseSender({Code::kPermissionDenied, "a page of another site may not send this request"});
   LogIn();
 }
 

@@ -29,6 +29,7 @@ tusk_fuzz(message_stream SOURCES message_stream_fuzz.cc RUNS 10000 DEPS tusk::co
 tusk_fuzz(config SOURCES config_fuzz.cc RUNS 20000 DEPS tusk::cluster_options tusk::common_base tusk::common_config tusk::dfs_protocol)
 tusk_fuzz(names SOURCES names_fuzz.cc RUNS 50000
   DEPS tusk::common_fault tusk::common_net tusk::coordination_log tusk::dfs_datanode tusk::dfs_protocol tusk::mapreduce_protocol)
+tusk_fuzz(admission SOURCES admission_fuzz.cc RUNS 50000 DEPS tusk::common_net)
 tusk_fuzz(token SOURCES token_fuzz.cc RUNS 50000 DEPS tusk::common_http tusk::common_net)
 tusk_fuzz(login SOURCES login_fuzz.cc RUNS 10000 DEPS tusk::common_login tusk::dfs_hadoop_rpc)
 tusk_fuzz(web_text SOURCES web_text_fuzz.cc RUNS 100000 DEPS tusk::common_base tusk::common_http tusk::common_json)
@@ -136,6 +137,8 @@ if(TUSK_HAS_GRPC)
 endif()
 if(TUSK_HAS_TABLETS)
   tusk_fuzz(hbase_rpc SHARED SOURCES hbase_rpc_fuzz.cc RUNS 50000 DEPS tusk::tablets_hbase_rpc_model)
+  tusk_fuzz(refusal SHARED SOURCES refusal_fuzz.cc RUNS 20000
+    DEPS tusk::common_grpc tusk::common_rpc tusk::dfs_datanode tusk::sqlgateway_handshake tusk::tablets_hbase_rpc_model)
   tusk_fuzz(hbase SHARED SOURCES hbase_fuzz.cc RUNS 20000 DEPS tusk::tablets_hbase_model)
   tusk_fuzz(tablets SHARED SOURCES tablets_fuzz.cc RUNS 50000 DEPS tusk::tablets_store)
   tusk_fuzz(tablets_client SHARED SOURCES tablets_client_fuzz.cc ../../tablets/bigtable/chunk_writer.cc RUNS 20000 DEPS tusk::tablets_client)

@@ -17,6 +17,8 @@ MACROS = {"TUSK_TRY", "TUSK_CO_TRY", "TUSK_ASSIGN", "TUSK_CO_ASSIGN", "TUSK_FAUL
 # Programs that are written against libhdfs use these of its header.
 LIBHDFS_MACROS = {"EINTERNAL", "ELASTIC_BYTE_BUFFER_POOL_CLASS"}
 MAX_LINES = 600
+ACCEPTS = r"::accept\(|\baccept4\(|\basync_accept\("
+ADMITS = r"\b(AdmitOrRefuse|CheckPeer|IsSameUser|TrustsAddress)\("
 # "Thread:     any", as the aligned list at the head of a header has it.
 ALIGNED_LABEL = r"[A-Z][a-z]+: {2,}\S"
 EMPTY_NAMES = re.compile(r"(^|_)(utils?|helpers?|misc|stuff)(_|\.|$)")
@@ -100,6 +102,8 @@ class Lint:
             if path.endswith((".cc", ".h")) and re.search(r"\b(if|while|for) ?\([^;]*\bco_await\b[^;]*\)\s*(\{|co_return|return|break|continue|;|$)", line) \
                     and not re.search(r"\b(if|while|for) ?\([^()]*(\([^()]*\)[^()]*)*\)\s*[^{;]*co_await", line):
                 self.say(path, number, "co_await inside a condition: g++ 12 miscompiles the coroutine frame; await into a local first")
+            if re.search(ACCEPTS, line) and not path.startswith("tests/") and not re.search(ADMITS, text):
+                self.say(path, number, "this accepts a connection from anybody; pass it to net::AdmitOrRefuse")
             if re.search(r"\bDCHECK\w*\(", line):
                 self.say(path, number, "the release build, which CI tests, does not evaluate DCHECK; use CHECK")
             if re.search(r"\b(TODO|FIXME|XXX|HACK)\b", line):
@@ -172,13 +176,15 @@ PLANTED = {
     "common/macro.h": "// x\n#pragma once\n#define FOO 1\n",
     "common/forgotten.cc": "// TODO: later\n",
     "common/statement.cc": """Run("DROP TABLE " + text::QuoteSqlName(a)); Run("USE `" + b + "`");\n""",
+    "common/port.cc": "int fd = accept4(listening, nullptr, nullptr, 0);\n",
     "common/invariant.cc": "DCHECK_EQ(a, b);\n",
     "common/wait.cc": "void f() { if (!co_await x()) co_return; }\n",
     "tests/unit/a_test.cc": "sleep_for(1s);\n",
     "docs/developing/tour.md": "[x](missing.md) and `dfs/a.cc` `NoSuchFunction` and `dfs/gone.cc`\nexport PATH=$PWD/build/release/bin:$PATH\n",
 }
 EXPECTED = ["dfs may not depend on mapreduce", "may not depend on mapreduce/submit", "may not depend on mapreduce/datastream:",
-            "may not depend on mapreduce/datastream/runtime", "has no place", "has SQL sessions", "evaluate DCHECK", "not in a public interface",
+            "may not depend on mapreduce/datastream/runtime", "has no place", "has SQL sessions", "evaluate DCHECK", "from anybody",
+            "not in a public interface",
             "tells nothing", "opens with a comment", "become one paragraph", "not below the label", "#pragma once", "macro FOO", "unfinished", "inside a condition", "nobody builds",
             "does not sleep", "link to missing.md", "NoSuchFunction", "dfs/gone.cc", "hides the system's grep", "outside a template (found 2, allowed 0)"]
 # Each row has a misplaced file, or a file with a forbidden include, and the finding that it must cause.

@@ -4,7 +4,7 @@ tusk_test(common_rpc_integration_test
   DEPS tusk::common_rpc tusk::common_echo_schema
   LABELS integration)
 tusk_test(common_net_integration_test
-  SOURCES client_credentials_test.cc data_server_test.cc message_stream_test.cc socket_test.cc wire_security_test.cc
+  SOURCES admission_test.cc client_credentials_test.cc data_server_test.cc message_stream_test.cc socket_test.cc wire_security_test.cc
   DEPS tusk::common_net tusk::common_runtime tusk::common_security tusk::common_echo_schema
   LABELS integration)
 tusk_test(common_process_integration_test SOURCES spawn_test.cc DEPS tusk::common_net tusk::common_process LABELS integration)

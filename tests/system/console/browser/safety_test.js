@@ -81,7 +81,7 @@ test('the refusal has a body that says why, and programs that are no browsers ar
   const refused = await send({ Origin: 'http://evil.example' });
   assert.equal(refused.status, 403);
   assert.equal(JSON.parse(refused.body).RemoteException.exception, 'AccessControlException');
-  assert.match(JSON.parse(refused.body).RemoteException.message, /page of another host/);
+  assert.match(JSON.parse(refused.body).RemoteException.message, /page of another site/);
   assert.equal((await send({ Referer: 'http://evil.example/page' })).status, 403);
   assert.equal((await send({ 'Sec-Fetch-Site': 'cross-site' })).status, 403);
   assert.deepEqual(await send({}), { status: 200, body: '{"boolean":true}' });
