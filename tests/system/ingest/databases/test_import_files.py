@@ -75,6 +75,12 @@ class DirectoryImports(PostgresImports):
             self.assertEqual(sum(sizes), 100001)
             self.assertLess(max(sizes), 40000)
 
+    def test_files_have_the_users_umask_in_every_format(self):
+        for flag in ("--as-textfile", "--as-avrodatafile", "--as-parquetfile"):
+            self.cluster.tusk(*self.command("--table", "s", "--target-dir", "/masked", "--delete-target-dir", flag), env={"TUSK_DFS_UMASK": "027"})
+            self.assertEqual(set(self.cluster.tusk("dfs", "-stat", "%a", "/masked/*").split()), {"640"}, flag)
+            self.assertEqual(self.cluster.tusk("dfs", "-stat", "%a", "/masked"), "750\n")
+
     def test_avro_parquet_and_compressed_text_have_the_same_rows(self):
         for flags, name in [(("--as-avrodatafile",), "part-m-00000.avro"), (("--as-avrodatafile", "-z"), "part-m-00000.avro"),
                             (("--as-parquetfile", "--compression-codec", "zstd"), "part-m-00000.parquet")]:
