@@ -22,6 +22,7 @@
 #include "cluster/launcher/readiness.h"
 #include "common/base/try.h"
 #include "common/cli/start_when_free.h"
+#include "common/net/local_socket.h"
 #include "common/net/message_stream.h"
 #include "common/process/file_limit.h"
 #include "common/storage/disk.h"
@@ -380,6 +381,7 @@ void Supervisor::FillStatus(wire::ControlReply::Builder reply) {
 }
 
 bool Supervisor::Answer(net::Socket socket) {
+  if (!net::IsSameUser(socket)) return true;
   (void)socket.SetTimeout(milliseconds(5'000));
   auto received = net::ReadMessage(socket);
   if (!received.ok()) return true;
