@@ -75,9 +75,11 @@ struct HttpServer::Impl {
   }
 
   // At the limit the connection that has been idle longest makes room; if all are busy, the new one is closed.
+  // However many are busy, there is room for some more, so that other users can be heard.
   void Admit(Tcp::socket socket) {
     std::erase_if(sessions, [](const std::weak_ptr<Session>& session) { return session.expired(); });
-    if (sessions.size() >= shared.options.max_connections) {
+    const size_t limit = shared.options.max_connections;
+    if (sessions.size() >= std::max(limit, shared.requests->held() + FairShare::ReserveOf(limit))) {
       std::shared_ptr<Session> idlest;
       for (const auto& weak : sessions) {
         const auto session = weak.lock();
@@ -145,6 +147,12 @@ void HttpServer::FormatRefusals(std::string path_prefix, std::function<Response(
   impl_->shared.format_refusal = std::move(format);
 }
 
+void HttpServer::ShareAmongUsers(std::function<std::string(const Request&)> user_of, Handler busy) {
+  CHECK(!impl_->started) << "users are told apart from the start";
+  impl_->shared.user_of = std::move(user_of);
+  impl_->shared.busy = std::move(busy);
+}
+
 Status HttpServer::Start(const net::Endpoint& local) {
   CHECK(!impl_->started) << "a server is started once";
   // A task of a user cannot tell who others are; what it serves are figures.
@@ -161,7 +169,10 @@ Status HttpServer::Start(const net::Endpoint& local) {
   impl_->port = listening.port;
   impl_->started = true;
   impl_->shared.handlers.emplace(std::max<size_t>(1, impl_->shared.options.threads));
-  impl_->shared.streams.emplace(std::max<size_t>(1, impl_->shared.options.stream_threads));
+  const size_t streams = std::max<size_t>(1, impl_->shared.options.stream_threads);
+  impl_->shared.streams.emplace(FairShare::CapacityOf(streams));
+  impl_->shared.running_streams = FairShare(streams);
+  impl_->shared.requests.emplace(impl_->shared.options.max_connections);
   impl_->Accept();
   impl_->io_thread = std::thread([impl = impl_.get()] {
     pthread_setname_np(pthread_self(), impl->shared.options.name.substr(0, 15).c_str());
@@ -181,6 +192,7 @@ void HttpServer::Stop() {
     error_code ignored;
     impl_->acceptor.close(ignored);
     impl_->retry.cancel();
+    impl_->shared.waiting_streams = {};
     for (const auto& weak : impl_->sessions) {
       if (const auto session = weak.lock()) session->Shutdown();
     }

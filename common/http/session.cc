@@ -225,6 +225,13 @@ void Session::OnExternalLogin(ExternalLogin::Outcome outcome) {
 }
 
 void Session::OnAdmitted() {
+  place_ = shared_.requests->TryTake(request_->user.empty() && shared_.user_of ? shared_.user_of(*request_) : request_->user);
+  if (!place_) {
+    Response busy = shared_.busy ? shared_.busy(*request_)
+                                 : Response::Error(503, "you have too many requests under way; send fewer at a time");
+    busy.headers["Retry-After"] = "1";
+    return Refuse(std::move(busy));
+  }
   Response none;
   const RouteEntry* route = FindRoute(shared_, *request_, &none);
   if (route != nullptr && route->stream) return DispatchStream(route->stream);
@@ -346,12 +353,23 @@ void Session::DispatchStream(const HttpServer::StreamHandler& handler) {
   if (!body_parser_->chunked()) body_to_come_ = body_parser_->content_length().value_or(0);
   if (!body_to_come_) buffer_.reserve(kChunkReadBytes);  // Beast reads as much as there is room for
   stream_.expires_never();
+  stream_handler_ = &handler;
+  shared_.waiting_streams.Add(shared_from_this(), place_->user());
+  StartWaitingStreams(shared_);
+}
+
+void Session::StartWaitingStreams(Shared& shared) {
+  while (const auto next = shared.waiting_streams.Next(shared.running_streams)) (*next)->StartStream();
+}
+
+void Session::StartStream() {
+  shared_.running_streams.Take(place_->user());
   const bool has_body = !BodyDone();
-  asio::post(*shared_.streams, [self = shared_from_this(), &handler, has_body] {
+  asio::post(*shared_.streams, [self = shared_from_this(), has_body] {
     StreamExchange exchange(self, self->request_, has_body);
     try {
       const TracedRequest traced(exchange.request(), true);
-      if (!self->shared_.stopping) handler(exchange);
+      if (!self->shared_.stopping) (*self->stream_handler_)(exchange);
     } catch (const std::exception& error) {
       static_cast<void>(exchange.Answer(Failed(*self->request_, error)));
     }
@@ -443,6 +461,8 @@ void Session::WriteBodyPiece(std::span<const std::byte> bytes, std::function<voi
 }
 
 void Session::EndStream(bool broken) {
+  shared_.running_streams.Release(place_->user());
+  StartWaitingStreams(shared_);
   if (!stream_.socket().is_open()) return;
   if (broken) return Close();
   if (!begun_) return Refuse(Response::Error(shared_.stopping ? 503 : 500, "the server gave no answer"));
@@ -455,6 +475,7 @@ void Session::EndStream(bool broken) {
 
 // An answer to a request that was not read to its end: the connection cannot go on.
 void Session::Refuse(Response response) {
+  waiting_since_ = std::chrono::steady_clock::now();
   keep_alive_ = false;
   lingers_ = true;
   Write(std::move(response));
@@ -475,6 +496,8 @@ void Session::Write(Response response) {
 }
 
 void Session::EndAnswer() {
+  place_.reset();
+  waiting_since_ = std::chrono::steady_clock::now();
   if (keep_alive_ && !shared_.stopping) return ReadRequest();
   stream_.expires_after(kLingerTimeout);
   if (!lingers_ || shared_.stopping) {

@@ -22,8 +22,11 @@
 #include "common/http/session_stream.h"
 #include "common/net/tls.h"
 #include "common/net/token.h"
+#include "common/runtime/fair_queue.h"
 
 namespace tusk::http {
+
+class Session;
 
 struct RouteEntry {
   std::string method;
@@ -38,6 +41,12 @@ struct Shared {
   std::vector<RouteEntry> routes;
   std::shared_ptr<const net::TlsContext> tls;  // null: everybody may read and write, in plain
   std::optional<net::WireKey> secret;          // tokens follow from it
+  std::function<std::string(const Request&)> user_of;
+  HttpServer::Handler busy;
+  // A request has one of these from its header to the end of its answer, also while it waits.
+  std::optional<SharedPlaces> requests;
+  FairShare running_streams{0};
+  FairQueue<std::shared_ptr<Session>> waiting_streams;
   std::optional<boost::asio::thread_pool> handlers;
   std::optional<boost::asio::thread_pool> streams;
   std::optional<boost::asio::thread_pool> logins;  // only with an ExternalLogin
@@ -57,7 +66,7 @@ class Session : public std::enable_shared_from_this<Session> {
   // A peer that is not `admitted` gets only the pages that are open to all, one for each connection.
   Session(boost::asio::ip::tcp::socket socket, Shared& shared, Status admitted);
 
-  // Since when it waits for a request; nullopt once its header is there.
+  // Since when it waits for a request, or has refused one; nullopt while it serves one.
   std::optional<std::chrono::steady_clock::time_point> waiting_since() const { return waiting_since_; }
   void Begin();
   // Lets an answer in progress go out, and ends all else at once; a stream too, which may be endless.
@@ -90,6 +99,8 @@ class Session : public std::enable_shared_from_this<Session> {
   bool TakeHead();
   void Dispatch();
   void DispatchStream(const HttpServer::StreamHandler& handler);
+  static void StartWaitingStreams(Shared& shared);
+  void StartStream();
   bool BodyDone() const;
   void ReadPlainPiece(std::span<std::byte> out, std::function<void(Result<size_t>)> then);
   void Refuse(Response response);
@@ -108,6 +119,8 @@ class Session : public std::enable_shared_from_this<Session> {
   std::optional<boost::beast::http::request_parser<boost::beast::http::string_body>> parser_;       // a body in memory
   std::optional<boost::beast::http::request_parser<boost::beast::http::buffer_body>> body_parser_;  // a stream
   std::shared_ptr<Request> request_;
+  std::optional<SharedPlaces::Place> place_;
+  const HttpServer::StreamHandler* stream_handler_ = nullptr;
   boost::beast::http::response<boost::beast::http::string_body> wire_;
   std::optional<boost::beast::http::response<boost::beast::http::empty_body>> head_wire_;
   std::optional<boost::beast::http::response_serializer<boost::beast::http::empty_body>> head_serializer_;

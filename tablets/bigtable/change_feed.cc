@@ -1,10 +1,10 @@
 #include "tablets/bigtable/change_feed.h"
 
 #include <algorithm>
-#include <atomic>
 #include <thread>
 
 #include "common/base/try.h"
+#include "common/runtime/fair_share.h"
 #include "tablets/bigtable/change_messages.h"
 #include "tablets/model/change_stream.h"
 #include "tablets/server/change_reader.h"
@@ -13,7 +13,7 @@ namespace tusk::tablets {
 namespace {
 
 // Each feed keeps a thread, and some must remain for other calls.
-constexpr int kMaxChangeFeeds = 1000;
+constexpr size_t kMaxChangeFeeds = 1000;
 constexpr std::chrono::microseconds kShortestFeedPause{5000}, kLongestFeedPause{100'000};
 
 Status SendChanges(wire::ChangePage* page, const ChangeFeedCall& call) {
@@ -63,12 +63,10 @@ Status RunChangeFeed(Router& router, const bt::ReadChangeStreamRequest& request,
   TUSK_ASSIGN(const ChangeStreamPlan plan, PlanChangeStream(request, table->record(), WallMicros(Clock::System())));
   // Tablets are never merged, so the partitions of several tokens are read apart.
   if (plan.starts.size() > 1) return call.send(CloseStreamReply(plan.starts));
-  static std::atomic<int> running = 0;
-  const Status followed = ++running <= kMaxChangeFeeds
-                              ? FollowPartition(router, plan, call)
-                              : ResourceExhausted("this tablet server has 1000 readers of change streams; use another server");
-  --running;
-  return followed;
+  static SharedPlaces feeds(kMaxChangeFeeds);
+  const std::optional<SharedPlaces::Place> place = feeds.TryTake(call.user);
+  if (!place) return ResourceExhausted("this tablet server has 1000 readers of change streams; use another server");
+  return FollowPartition(router, plan, call);
 }
 
 }  // namespace tusk::tablets

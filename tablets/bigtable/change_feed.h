@@ -6,6 +6,7 @@
 
 #include <functional>
 #include <memory>
+#include <string>
 
 #include "tablets/server/router.h"
 
@@ -16,6 +17,7 @@ struct ChangeFeedCall {
   std::function<Result<std::shared_ptr<const Table>>()> find_table;
   std::function<Status(const bt::ReadChangeStreamResponse&)> send;
   IsCancelled is_cancelled;
+  std::string user;
 };
 
 Status RunChangeFeed(Router& router, const bt::ReadChangeStreamRequest& request, const ChangeFeedCall& call);

@@ -239,7 +239,7 @@ Task<Status> DataService::ReadChangeStream(serve::GrpcCall* call, bt::ReadChange
   return router_.RunBlocking(call->user(), [&router = router_.blocking(), call, request] {
     const auto find_table = [&] { return AuthorizeTable(router, *call, request->table_name(), Permission::kRead); };
     const auto send = [&](const bt::ReadChangeStreamResponse& reply) { return call->SendBlocking(reply); };
-    return RunChangeFeed(router, *request, {find_table, send, WhenCancelled(call)});
+    return RunChangeFeed(router, *request, {find_table, send, WhenCancelled(call), call->user()});
   });
 }
 

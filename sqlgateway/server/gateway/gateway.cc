@@ -19,6 +19,7 @@
 #include "common/net/socket_address.h"
 #include "common/net/token_state.h"
 #include "common/net/wire_security.h"
+#include "common/runtime/fair_share.h"
 #include "common/runtime/loop_thread.h"
 #include "common/runtime/task_group.h"
 #include "common/runtime/worker_pool.h"
@@ -75,6 +76,18 @@ Workers::Options WorkerOptions(const config::Config& config, const std::string& 
   return options;
 }
 
+// It is true once at most. A process that fails is started again without asking.
+struct HadWarehouseAtStart {
+  std::string warehouse;
+  bool has_answered = false;
+  Result<bool> operator()(const std::shared_ptr<dfs::FileSystem>& files) {
+    if (has_answered) return false;
+    TUSK_ASSIGN(const bool exists, files->Exists(warehouse));
+    has_answered = true;
+    return exists;
+  }
+};
+
 struct HasContinuousViews {
   std::string warehouse;
   std::shared_ptr<views::ViewDiscovery> discovery{};
@@ -122,7 +135,7 @@ struct Gateway::Impl {
   void EndRevokedSessions();
   void Take(boost::asio::ip::tcp::socket socket);
   void Forget(Session& session);
-  std::optional<SqlError> Admit();
+  std::optional<SqlError> Admit(const std::string& user);
   void CancelFor(int32_t process, uint32_t key);
   std::string AnswerQuestion(Worker& worker, const Message& question);
   std::vector<Activity> Activities() const;
@@ -150,7 +163,7 @@ struct Gateway::Impl {
   Compactor compactor{workers, [this] { return next_attachment++; }};
   std::unique_ptr<Session::Dependencies> dependencies;
   std::map<int32_t, std::shared_ptr<Session>> sessions;  // and connections that shake hands, by process
-  size_t open_sessions = 0;
+  FairShare open_sessions{max_sessions};
   int32_t next_process = 1;
   // Different in each run: a worker may look whether an earlier try of the same attachment has committed.
   uint64_t next_attachment = SecureRandom64() >> 1;
@@ -158,7 +171,7 @@ struct Gateway::Impl {
   GatewayMetrics gateway_metrics;
   StatementHistory past;
 
-  std::optional<BackgroundProcess> views, subscription_process;
+  std::optional<BackgroundProcess> views, subscription_process, narrowing;
   std::optional<WorkerPool> login_work;
   MetastoreServer metastore{{loop, workers, [this] { return next_attachment++; }}};
   std::once_flag stopped;
@@ -216,7 +229,7 @@ Status Gateway::Impl::Open() {
                             .superuser = LoginName(),
                             .next_attachment = [this] { return next_attachment++; },
                             .cancel = [this](int32_t process, uint32_t secret) { CancelFor(process, secret); },
-                            .admit = [this] { return Admit(); },
+                            .admit = [this](const std::string& user) { return Admit(user); },
                             .answered =
                                 [this](const Activity& activity) {
                                   gateway_metrics.Add(activity);
@@ -270,7 +283,15 @@ Task<void> Gateway::Impl::AcceptForever() {
 }
 
 void Gateway::Impl::Take(boost::asio::ip::tcp::socket socket) {
-  if (sessions.size() >= max_sessions + kMoreSockets) return;
+  if (sessions.size() >= FairShare::CapacityOf(max_sessions) + kMoreSockets) {
+    // The oldest handshake makes room, so that silent connections keep nobody out.
+    std::shared_ptr<Session> oldest;
+    for (const auto& [process, session] : sessions) {
+      if (!session->admitted() && (oldest == nullptr || session->began() < oldest->began())) oldest = session;
+    }
+    CHECK(oldest != nullptr) << "there are more sockets than sessions";
+    oldest->Close();
+  }
   while (next_process <= 0 || sessions.contains(next_process)) next_process = next_process <= 0 ? 1 : next_process + 1;
   const int32_t process = next_process;
   next_process = next_process == INT32_MAX ? 1 : next_process + 1;
@@ -280,20 +301,20 @@ void Gateway::Impl::Take(boost::asio::ip::tcp::socket socket) {
   session->Start();
 }
 
-std::optional<SqlError> Gateway::Impl::Admit() {
+std::optional<SqlError> Gateway::Impl::Admit(const std::string& user) {
   if (stopping) return ShuttingDown();
-  if (open_sessions >= max_sessions) {
+  if (!open_sessions.Admits(user)) {
     return SqlError{std::string(sqlstate::kTooManyConnections),
                     "sorry, too many clients already",
                     {},
                     "The setting sql.max_connections is " + std::to_string(max_sessions) + "."};
   }
-  ++open_sessions;
+  open_sessions.Take(user);
   return std::nullopt;
 }
 
 void Gateway::Impl::Forget(Session& session) {
-  if (session.admitted()) --open_sessions;
+  if (session.admitted()) open_sessions.Release(session.user());
   // The end of a session comes in the midst of its own work, so it goes when that is done.
   if (auto ended = sessions.extract(session.process())) loop.Post([kept = std::move(ended.mapped())] {});
 }
@@ -373,7 +394,7 @@ Task<void> Gateway::Impl::CheckForever() {
       compactor.Survey(dependencies->superuser);
     }
     compactor.Check(std::ranges::none_of(Activities(), IsAtWork));
-    gateway_metrics.Set(open_sessions, workers);
+    gateway_metrics.Set(open_sessions.held(), workers);
   }
 }
 
@@ -427,6 +448,7 @@ void Gateway::Impl::Stop() {
     end_idle(true);
     metastore.Stop();
     if (views) views->Stop();
+    if (narrowing) narrowing->Stop();
     if (subscription_process) subscription_process->Stop();
     http.Stop();
     if (login_work) login_work->Stop();
@@ -464,7 +486,15 @@ Result<std::unique_ptr<Gateway>> Gateway::Start(const config::Config& config, co
                                    WorkerOptions(config, program).environment, std::move(client),
                                    HasEnabledSubscriptions{config.Get(kWarehouse)}, dfs::kTrialRestoreFile});
   }
+  if (!view_program.empty()) {
+    TUSK_ASSIGN(dfs::ClientOptions client, dfs::ClientOptions::FromConfig(config));
+    std::vector<std::string> environment = WorkerOptions(config, program).environment;
+    environment.push_back(std::string(link::kNarrowsAccess) + "=1");
+    gateway->impl_->narrowing.emplace(BackgroundProcess::Options{program, std::move(environment), std::move(client),
+                                                                 HadWarehouseAtStart{config.Get(kWarehouse)}});
+  }
   TUSK_TRY(gateway->impl_->Open());
+  if (gateway->impl_->narrowing) gateway->impl_->narrowing->Start();
   if (gateway->impl_->views) gateway->impl_->views->Start();
   if (gateway->impl_->subscription_process) gateway->impl_->subscription_process->Start();
   LOG(INFO) << "SQL gateway answers PostgreSQL clients at " << gateway->endpoint().ToString() << ", pages at "

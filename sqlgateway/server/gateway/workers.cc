@@ -92,7 +92,12 @@ size_t Workers::CountWithLocks() const {
 
 // If such workers counted against the limit, sessions that wait for a lock could keep its holder's other sessions from running.
 std::string Workers::AnswerAboutLocks(Worker& worker, bool wants_locks) {
-  worker.has_locks = wants_locks && CountWithLocks() < link::kMaxSessionsWithLocks;
+  FairShare with_locks(link::kMaxSessionsWithLocks);
+  for (const auto& [id, user] : users_) {
+    if (id != worker.id() && workers_.at(id)->has_locks) with_locks.Take(user);
+  }
+  const auto user = users_.find(worker.id());
+  worker.has_locks = wants_locks && user != users_.end() && with_locks.Admits(user->second);
   loop_.Post([this] { ServeWaiting(); });
   KeepReady();
   return worker.has_locks ? "t" : "f";

@@ -73,6 +73,19 @@ TEST_F(SqlGateway, LetsAStatementWaitForAFreeWorker) {
   EXPECT_EQ(waiting.Hear().rows, std::vector<std::string>{"1"});
 }
 
+TEST_F(SqlGateway, ServesAnotherUserWhileOneHoldsAllWorkersAndConnections) {
+  Start({{"sql.workers", "1"}, {"sql.max_connections", "2"}});
+  PgClient holder = Connect(), waiting = Connect();
+  EXPECT_EQ(holder.Ask("begin").transaction, 'T');
+  const std::string first_worker = holder.Ask("pid").rows.at(0);
+  waiting.Say(EncodeMessage('Q', std::string("pid\0", 4)));
+  EXPECT_EQ(Connect().greeting.error, "53300");
+  PgClient other = Connect("bob");
+  for (int i = 0; i < 3; ++i) EXPECT_NE(other.Ask("pid").rows.at(0), first_worker);
+  EXPECT_EQ(holder.Ask("commit").transaction, 'I');
+  EXPECT_EQ(waiting.Hear().rows, std::vector{first_worker}) << "the reserve was not for this user";
+}
+
 TEST_F(SqlGateway, EndsAStatementThatIsCancelled) {
   Start({{"sql.workers", "1"}});
   PgClient client = Connect(), waiting = Connect();
