@@ -24,8 +24,8 @@ void DiagnoseOpenAccess(const ClusterFacts& facts, std::vector<Finding>* finding
       findings->push_back(
           {Finding::Severity::kAdvice, kind, names.size() == facts.daemons.size() ? "the cluster" : FirstAndOthers(names),
            (names.size() == 1 || names.size() == facts.daemons.size() ? "is open to " : "are open to ") + whom + trusted,
-           std::string(setting) + " admits them without authentication, so they can act as any user",
-           "tusk security init DIRECTORY    (to secure the cluster, unless you trust them all)"});
+           std::string(setting) + " admits them without authentication",
+           "tusk security show    (unless you trust them all, secure the cluster and shorten that list)"});
     }
   };
   report(&HostFacts::trusted_accounts, "open-to-accounts", "the local accounts ", security::kTrustedAccounts.name);

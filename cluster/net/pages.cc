@@ -92,7 +92,8 @@ void AddNetworkPages(http::HttpServer& server, const std::string& role, const co
   const bool is_secured = net::WireSecurity::InUse() != nullptr;
   const std::string name = NodeNameOf(role, config);
   const std::string accounts = is_secured ? "" : config.Get(security::kTrustedAccounts);
-  const std::string networks = is_secured ? "" : config.Get(security::kTrustedNetworks);
+  // ZooKeeper's port has no authentication in a secured cluster either.
+  const std::string networks = is_secured && role != "coordinator" ? "" : config.Get(security::kTrustedNetworks);
   server.Route("GET", "/network/host.json", [role, name, namenodes, accounts, networks](const http::Request&) {
     HostFacts facts = ReadHostFacts(role, name);
     facts.listed_namenodes = namenodes;
