@@ -61,6 +61,19 @@ def test_the_quota_of_a_table_holds_for_all_its_streams_and_for_no_other_table(s
     free.has(range(10))
 
 
+@pytest.mark.ci
+def test_a_user_with_all_connections_leaves_room_for_another(site: Site) -> None:
+    site.own_server({"ingest.max_connections": "4"})
+    table = site.table(WIDE)
+    site.sql(f"GRANT INSERT ON {table} TO ann, bob")
+    ann, bob = site.client_of("ann"), site.client_of("bob")
+    for n in range(4):
+        accepted(ann.connect(table.default, NUMBERED).append(rows(n)))
+    fails(lambda: ann.connect(table.default, NUMBERED).append(rows(9)), "RESOURCE_EXHAUSTED", None, "ingest.max_connections")
+    accepted(bob.connect(table.default, NUMBERED).append(rows(4)))
+    table.has(range(5))
+
+
 def test_the_quota_of_a_user_holds_for_no_other(site: Site) -> None:
     site.own_server({"ingest.user_rate": "100k"})
     table = site.table(WIDE)
