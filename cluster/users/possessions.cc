@@ -12,6 +12,8 @@
 #include "dfs/protocol/path.h"
 #include "mapreduce/client/job_client.h"
 #include "sqlgateway/storage/catalog/catalog.h"
+#include "sqlgateway/storage/catalog/default_privileges.h"
+#include "sqlgateway/storage/catalog/passwords.h"
 #include "sqlgateway/storage/remote/catalog_store.h"
 #include "sqlgateway/values/protocol/settings.h"
 #include "tablets/protocol/settings.h"
@@ -136,10 +138,14 @@ class PossessionFinder {
   // The owner of a symlink has no rights by it, and a change would affect its target.
   Status VisitTree(const dfs::FileStatus& file, bool is_in_own, cli::Progress& progress) {
     progress.Add(1);
-    const bool is_own = file.owner == user_ && file.symlink.empty();
+    // As with REASSIGN OWNED, default privileges stay with their role.
+    const bool is_defaults = file.path.starts_with(warehouse_ + "/") && file.children == 0 &&
+                             dfs::PathName(file.path) == std::string(sql::catalog::kDefaultsPrefix) + user_;
+    const bool is_own = file.owner == user_ && file.symlink.empty() && !is_defaults;
     if (is_own) {
       const bool is_sql = dfs::PathParent(dfs::PathParent(file.path)) == warehouse_;
       const bool is_internal = file.path.starts_with(warehouse_ + "/.sequence-") ||
+                               file.path.starts_with(warehouse_ + "/" + std::string(sql::catalog::kPasswordFolderPrefix)) ||
                                (is_sql && dfs::PathName(file.path).starts_with(sql::catalog::kDependentFile));
       const char* const kind = is_sql ? "SQL object" : file.is_directory ? "directory" : "file";
       TUSK_TRY(visit_({kind, file.path, [&](const std::string& heir) { return GiveFile(file, heir); },

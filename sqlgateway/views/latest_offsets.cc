@@ -11,6 +11,7 @@
 #include "common/process/installation.h"
 #include "common/process/spawn.h"
 #include "sqlgateway/execution/warehouse/files/kafka_tables.h"
+#include "sqlgateway/storage/catalog/passwords.h"
 
 namespace tusk::sql::views {
 namespace {
@@ -38,12 +39,16 @@ Result<std::string> AskForLatestOffsets(const std::string& definition) {
 
 }  // namespace
 
-Status StoreLatestOffsets(dfs::FileSystem& files, const ViewPlan& plan, const std::string& generation) {
+Status StoreLatestOffsets(warehouse::NameResolver& names, const ViewPlan& plan, const std::string& generation) {
+  dfs::FileSystem& files = names.catalog().files();
   for (size_t i = 0; i < plan.inputs.size(); ++i) {
     if (plan.inputs[i].kind != PlannedInput::Kind::kKafka) continue;
     TUSK_ASSIGN(const warehouse::KafkaTable table, warehouse::KafkaTableOf(*plan.inputs[i].stored.definition));
     if (!table.starts_at_latest) continue;
-    TUSK_ASSIGN(const std::string position, AskForLatestOffsets(catalog::ToJson(*plan.inputs[i].stored.definition)));
+    const catalog::Relation& topic = plan.inputs[i].stored;
+    TUSK_ASSIGN(const catalog::Definition whole,
+                catalog::WithPasswords(*names.FilesToSearchWith(), names.catalog().warehouse(), topic.owner, *topic.definition));
+    TUSK_ASSIGN(const std::string position, AskForLatestOffsets(catalog::ToJson(whole)));
     TUSK_TRY(dfs::WriteWholeFile(files, LatestOffsetsPath(generation, i), position, {.create_parents = false, .durable = true}));
   }
   return OkStatus();

@@ -16,7 +16,7 @@ namespace tusk::sql::views {
 inline constexpr const char* kLatestOffsetsFlag = "--latest-offsets";
 
 // "Latest" means the time of CREATE or REFRESH, and not the later one at which the job starts. `generation` is a directory.
-Status StoreLatestOffsets(dfs::FileSystem& files, const ViewPlan& plan, const std::string& generation);
+Status StoreLatestOffsets(warehouse::NameResolver& names, const ViewPlan& plan, const std::string& generation);
 // The result is empty if none were stored.
 Result<std::optional<InputPosition>> ReadLatestOffsets(dfs::FileSystem& files, const std::string& generation, size_t input);
 

@@ -22,6 +22,7 @@
 #include "common/security/use_security.h"
 #include "mapreduce/host/task_host.h"
 #include "sqlgateway/execution/warehouse/spill_folder.h"
+#include "sqlgateway/storage/catalog/password_migration.h"
 #include "sqlgateway/values/protocol/settings.h"
 #include "sqlgateway/values/protocol/worker_link.h"
 #include "sqlgateway/views/latest_offsets.h"
@@ -66,7 +67,7 @@ class ViewSupervisor {
     for (const FoundView& view : found) {
       TUSK_TRY(RenewLease());
       if (const Status renewed = RenewOrBackOff(view, &views_[view]); !renewed.ok()) failure = renewed.WithContext(view.folder);
-      if (!views_[view].job) continue;
+      if (!views_[view].job || views_[view].job->borrows_password()) continue;
       TUSK_ASSIGN(const auto files, FilesOf(view.owner));
       handover_.Consider(files, view, views_[view].job->ProcessorTime());
     }
@@ -173,12 +174,23 @@ class ViewSupervisor {
   std::vector<std::unique_ptr<ViewJob>> stopping_;
 };
 
+Status MovePasswords(const dfs::ClientOptions& client, const std::string& warehouse) {
+  TUSK_ASSIGN(const auto files, dfs::FileSystem::Connect(client));
+  catalog::PasswordMigration outcome;
+  const Status status = catalog::MoveStoredPasswords(*files, warehouse, &outcome);
+  for (const std::string& path : outcome.moved)
+    LOG(WARNING) << "moved the passwords out of " << path << "; change them, because its readers could see them";
+  for (const Status& skipped : outcome.skipped) LOG(WARNING) << "cannot look for passwords: " << skipped.message();
+  return status;
+}
+
 Status MaintainViews() {
   config::Config::Sources sources;
   if (const char* const file = std::getenv("TUSK_CONF")) sources.file = file;
   sources.allow_unknown_sections = true;
   TUSK_ASSIGN(const config::Config config, security::LoadAndUse(ViewProcessSettings(), sources));
   TUSK_ASSIGN(const dfs::ClientOptions client, dfs::ClientOptions::FromConfig(config));
+  if (std::getenv(link::kMovePasswords) != nullptr) return MovePasswords(client, config.Get(kWarehouse));
   std::array<char, 256> host{};
   ::gethostname(host.data(), host.size() - 1);
   const char* const last_end = std::getenv(link::kLastViewProcessEnd);

@@ -11,6 +11,7 @@
 #include "sqlgateway/execution/engine/codecs/output_settings.h"
 #include "sqlgateway/execution/warehouse/properties/table_properties.h"
 #include "sqlgateway/execution/warehouse/transactions/commit.h"
+#include "sqlgateway/storage/catalog/passwords.h"
 #include "sqlgateway/storage/tables/checkpoint.h"
 #include "sqlgateway/storage/tables/vacuum.h"
 #include "sqlgateway/values/times/settings.h"
@@ -84,6 +85,20 @@ Status CheckPositionInvariants(const std::string& view, const ViewPosition& befo
   return check.status();
 }
 
+Result<PlannedInput> WithPasswordsOfTopic(warehouse::Context& context, PlannedInput input,
+                                          const warehouse::FilesOfUser& files_of) {
+  catalog::Relation& topic = input.stored;
+  if (catalog::PasswordFolderOf(context.catalog.warehouse(), *topic.definition).empty()) return input;
+  std::shared_ptr<dfs::FileSystem> files = context.catalog.shared_files();
+  if (topic.owner != context.user && files_of) {
+    TUSK_ASSIGN(files, files_of(topic.owner));
+  }
+  TUSK_ASSIGN(catalog::Definition whole,
+              catalog::WithPasswords(*files, context.catalog.warehouse(), topic.owner, *topic.definition));
+  topic.definition = std::make_shared<const catalog::Definition>(std::move(whole));
+  return input;
+}
+
 }  // namespace
 
 Maintainer::Maintainer(warehouse::Warehouse& warehouse, warehouse::Target view, ViewOptions options, IndexPolicy policy,
@@ -97,7 +112,8 @@ Maintainer::Maintainer(warehouse::Warehouse& warehouse, warehouse::Target view, 
       batch_(LastBatchOf(*view_.snapshot)) {}
 
 Result<std::unique_ptr<Maintainer>> Maintainer::Open(warehouse::Warehouse& warehouse, const dialect::Name& name,
-                                                     IndexPolicy policy, const Clock& clock) {
+                                                     IndexPolicy policy, const Clock& clock,
+                                                     const warehouse::FilesOfUser& files_of) {
   TUSK_ASSIGN(const catalog::Relation relation, warehouse.Resolve(name));
   TUSK_ASSIGN(const tables::SnapshotPtr snapshot, warehouse.catalog().Snapshot(relation.folder));
   TUSK_ASSIGN(const std::optional<ViewOptions> options, ViewOptionsOf(snapshot->metadata));
@@ -105,11 +121,11 @@ Result<std::unique_ptr<Maintainer>> Maintainer::Open(warehouse::Warehouse& wareh
   if (!options || !view) return Refuse(sqlstate::kWrongObjectType, "\"" + name.name + "\" is not a continuous view");
   std::unique_ptr<Maintainer> maintainer(new Maintainer(warehouse, {relation, snapshot}, *options, policy, clock));
   maintainer->is_paused_ = !view->populated;
-  if (view->populated) TUSK_TRY(maintainer->Load(view->text));
+  if (view->populated) TUSK_TRY(maintainer->Load(view->text, files_of));
   return maintainer;
 }
 
-Status Maintainer::Load(const std::string& text) {
+Status Maintainer::Load(const std::string& text, const warehouse::FilesOfUser& files_of) {
   TUSK_TRY(warehouse_.engine().SetTimeZone(SessionSettingsOf(options_)));
   BatchContext batch(warehouse_);
   ViewQueries queries(batch.context);
@@ -121,7 +137,8 @@ Status Maintainer::Load(const std::string& text) {
     } else if (input.kind == PlannedInput::Kind::kDirectory) {
       inputs_.push_back(OpenDirectoryInput(input, plan_.RereadsInputs()));
     } else {
-      TUSK_ASSIGN(auto topic, OpenKafkaInput(input, inputs_.size(), directory_,
+      TUSK_ASSIGN(const PlannedInput whole, WithPasswordsOfTopic(batch.context, input, files_of));
+      TUSK_ASSIGN(auto topic, OpenKafkaInput(whole, inputs_.size(), directory_,
                                              plan_.RereadsInputs() ? TopicRecordsFolder(directory_, inputs_.size()) : ""));
       inputs_.push_back(std::move(topic));
     }

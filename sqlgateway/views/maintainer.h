@@ -22,9 +22,11 @@ namespace tusk::sql::views {
 
 class Maintainer {
  public:
-  // The warehouse has the privileges of the view's owner, and outlives the maintainer.
+  // The warehouse has the privileges of the view's owner, and outlives the maintainer. The passwords of another user's Kafka table
+  // are read through `files_of`.
   static Result<std::unique_ptr<Maintainer>> Open(warehouse::Warehouse& warehouse, const dialect::Name& name,
-                                                  IndexPolicy policy = {}, const Clock& clock = Clock::System());
+                                                  IndexPolicy policy = {}, const Clock& clock = Clock::System(),
+                                                  const warehouse::FilesOfUser& files_of = {});
 
   // This is like ClusterQueries::RunnerFor. Without it, no step runs as a job.
   using RunnerFor = std::function<warehouse::WriteRunner(warehouse::Context&, const std::string& time_zone, uint64_t bytes)>;
@@ -54,7 +56,7 @@ class Maintainer {
   Maintainer(warehouse::Warehouse& warehouse, warehouse::Target view, ViewOptions options, IndexPolicy policy,
              const Clock& clock);
 
-  Status Load(const std::string& text);
+  Status Load(const std::string& text, const warehouse::FilesOfUser& files_of);
   Status LoadPosition();
   Status AdoptPlan(warehouse::Context& context);
   Status CheckDefinitions(warehouse::Context& context) const;

@@ -87,7 +87,7 @@ Status CreateGeneration(warehouse::Context& context, const ViewPlan& plan, const
   if (made.code() != Code::kAlreadyExists) TUSK_TRY(made);
   const std::string directory = GenerationDirectory(view_folder, generation);
   TUSK_TRY(files.Mkdirs(directory, false));
-  TUSK_TRY(StoreLatestOffsets(files, plan, directory));
+  TUSK_TRY(StoreLatestOffsets(context.names, plan, directory));
   const std::string steps = PlanDirectoryName(plan, 0);
   TUSK_TRY(CreateStepTables(context, plan, steps.empty() ? directory : directory + "/" + steps));
   for (size_t i = 0; i < plan.inputs.size() && plan.RereadsInputs(); ++i) {

@@ -149,7 +149,12 @@ Status ViewJob::FlushInput(const std::string& table, rowlog::Position end) {
 
 Status ViewJob::Maintain() {
   TUSK_TRY(OpenWarehouse());
-  TUSK_ASSIGN(const std::unique_ptr<Maintainer> maintainer, Maintainer::Open(*warehouse_, options_.view.name));
+  const auto files_of_lender = [this](const std::string& user) {
+    borrows_password_ = true;
+    return options_.files_of(user);
+  };
+  TUSK_ASSIGN(const std::unique_ptr<Maintainer> maintainer,
+              Maintainer::Open(*warehouse_, options_.view.name, {}, Clock::System(), files_of_lender));
   maintainer->UseJobs(std::bind_front(&ClusterQueries::RunnerFor, &options_.cluster));
   const auto interval = maintainer->is_paused() ? kPausedInterval : std::chrono::milliseconds(maintainer->options().interval_ms);
   const JobClock::time_point opened = JobClock::now();

@@ -39,6 +39,8 @@ class ViewJob {
   // Interrupts the job without waiting for it. A query that begins just afterwards needs another call.
   void Stop();
   bool has_ended() const { return has_ended_; }
+  // Whether the view reads another user's Kafka table with that user's password, which a task of its owner must not get.
+  bool borrows_password() const { return borrows_password_; }
   // Its gateway and its time of renewal are not set.
   ViewStatus status() const;
   std::chrono::nanoseconds ProcessorTime();
@@ -73,7 +75,7 @@ class ViewJob {
   std::unique_ptr<warehouse::Warehouse> warehouse_;
   ViewStatus status_;
 
-  std::atomic<bool> has_ended_ = false;
+  std::atomic<bool> has_ended_ = false, borrows_password_ = false;
   std::thread thread_;
 };
 

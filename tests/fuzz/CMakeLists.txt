@@ -118,6 +118,7 @@ tusk_fuzz(view_position SOURCES view_position_fuzz.cc ../../sqlgateway/views/vie
 tusk_fuzz(pgoutput SOURCES pgoutput_fuzz.cc RUNS 100000 DEPS tusk::ingest_databases_pgoutput)
 tusk_fuzz(foreign_request SOURCES foreign_request_fuzz.cc RUNS 20000 DEPS tusk::sqlgateway_foreign_requests)
 tusk_fuzz(sorted_scan SOURCES sorted_scan_fuzz.cc RUNS 20000 DEPS tusk::sqlgateway_sorted_table)
+tusk_fuzz(default_privileges SOURCES default_privileges_fuzz.cc RUNS 20000 DEPS tusk::sqlgateway_catalog)
 tusk_fuzz(remote_catalog SOURCES remote_catalog_fuzz.cc RUNS 20000 DEPS tusk::sqlgateway_remote)
 tusk_fuzz(table_position SOURCES table_position_fuzz.cc ../../sqlgateway/api/table_position.cc RUNS 100000 DEPS tusk::common_base)
 tusk_fuzz(cluster_answers SOURCES cluster_answers_fuzz.cc RUNS 2000 DEPS tusk::cluster_doctor tusk::cluster_trace tusk::common_observe tusk::sqlgateway_protocol)

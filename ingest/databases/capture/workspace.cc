@@ -12,7 +12,7 @@
 #include "sqlgateway/execution/warehouse/files/data_files.h"
 #include "sqlgateway/execution/warehouse/files/deletion_vectors.h"
 #include "sqlgateway/execution/warehouse/names/analysis.h"
-#include "sqlgateway/execution/warehouse/privileges/privilege_changes.h"
+#include "sqlgateway/execution/warehouse/privileges/initial_privileges.h"
 #include "sqlgateway/execution/warehouse/properties/delta_properties.h"
 #include "sqlgateway/execution/warehouse/properties/field_properties.h"
 #include "sqlgateway/execution/warehouse/properties/numeric_scales.h"
@@ -40,23 +40,6 @@ Result<tables::Field> FieldOfType(warehouse::Context& context, const std::string
     warehouse::SetFieldProperty(warehouse::field_property::kType, facts.name, &field);
   warehouse::DeclareTypeName(column.type_name, &field);
   return field;
-}
-
-// As with CREATE TABLE, PUBLIC may read the table if it may use the schema, and nobody inherits more.
-Status RestrictNewTable(warehouse::Context& context, const TableName& name, const std::string& folder) {
-  namespace catalog = sql::catalog;
-  warehouse::AccessControl& access = context.names.access();
-  TUSK_ASSIGN(const catalog::AccessList list, access.ListOn(access.OfSchema(name.schema), context.user));
-  const bool is_public = (catalog::PrivilegesOf(list, catalog::kPublicGrantee) & catalog::privilege::kUsage) != 0;
-  warehouse::PrivilegeChange change{.kind = warehouse::PrivilegeChange::Kind::kRestrict,
-                                    .schema = name.schema,
-                                    .name = name.name,
-                                    .user = catalog::kPublicGrantee,
-                                    .privileges = is_public ? catalog::privilege::kSelect : catalog::Privileges{0}};
-  TUSK_TRY(context.catalog.files().Mkdirs(folder, false));
-  TUSK_TRY(warehouse::ApplyPrivilegeChange(context.catalog.files(), folder, change));
-  context.transaction.Add(std::move(change));
-  return OkStatus();
 }
 
 }  // namespace
@@ -150,14 +133,15 @@ Result<warehouse::Target> Workspace::Create(const TableName& name, tables::Metad
   change.protocol = tables::NeededProtocol(metadata, {});
   change.metadata = std::move(metadata);
   change.operation = "CREATE TABLE";
-  TUSK_TRY(RestrictNewTable(context_, name, folder));
+  TUSK_TRY(warehouse::SetInitialPrivileges(context_, {name.schema, name.name, sql::catalog::ObjectType::kTable, folder}));
   return Reload({{name.schema, name.name, 1, context_.user, 0755, folder}, nullptr});
 }
 
 Status Workspace::CreateSchemaIfMissing(const std::string& schema) {
   TUSK_ASSIGN(const bool exists, context_.names.SchemaExists(schema));
-  if (!exists) context_.transaction.Add({warehouse::NameChange::Kind::kCreateSchema, schema, ""});
-  return OkStatus();
+  if (exists) return OkStatus();
+  context_.transaction.Add({warehouse::NameChange::Kind::kCreateSchema, schema, ""});
+  return warehouse::SetInitialPrivilegesOfSchema(context_, schema, context_.user);
 }
 
 void Workspace::NoteColumnNames(const warehouse::Target& table, const std::map<std::string, std::string>& new_names) {

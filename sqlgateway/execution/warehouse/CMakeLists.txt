@@ -29,7 +29,9 @@ if(TUSK_HAS_SQL)
       names/table_name.cc
       names/user_objects.cc
       privileges/access_control.cc
+      privileges/borrowed_tables.cc
       privileges/column_grants.cc
+      privileges/initial_privileges.cc
       privileges/privilege_changes.cc
       properties/delta_properties.cc
       properties/field_properties.cc
@@ -37,6 +39,7 @@ if(TUSK_HAS_SQL)
       properties/partitions.cc
       properties/portable_checks.cc
       properties/table_properties.cc
+      rows/batch_load.cc
       rows/change_feed.cc
       rows/changed_rows.cc
       rows/copy_rows.cc
@@ -53,6 +56,7 @@ if(TUSK_HAS_SQL)
       transactions/catalog_reads.cc
       transactions/commit.cc
       transactions/commit_origin.cc
+      transactions/commit_rights.cc
       transactions/commit_step.cc
       transactions/former_tables.cc
       transactions/lock_conflicts.cc

@@ -1,4 +1,4 @@
-// Statements about indexes, materialized views, enum types, domains, functions and other databases, and LOCK TABLE.
+// Statements about indexes, materialized views, enum types, domains, functions and other databases, LOCK TABLE and default privileges.
 //
 // Texts called `text` are in PostgreSQL's dialect, and so are the names of types.
 // Thread: values.
@@ -122,9 +122,16 @@ struct RemoteStatement {
   CreateTable table{};
 };
 
+struct AlterDefaultPrivileges {
+  // Without roles, it is for the current user. Without schemas, it applies in all.
+  std::vector<std::string> roles{}, schemas{};
+  // It names no objects.
+  Grant grant;
+};
+
 struct ObjectStatement {
   std::variant<CreateIndex, RefreshMaterializedView, CreateEnum, CreateDomain, AlterType, CreateFunction, DropObjects,
-               AlterObject, LockTables, RemoteStatement>
+               AlterObject, LockTables, RemoteStatement, AlterDefaultPrivileges>
       body;
 };
 

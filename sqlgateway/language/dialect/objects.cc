@@ -107,4 +107,27 @@ TranslatedStatement GrantStatement(const PgQuery__GrantStmt& statement, Translat
   return {statement.is_grant ? "GRANT" : "REVOKE", std::move(grant)};
 }
 
+TranslatedStatement DefaultPrivilegesStatement(const PgQuery__AlterDefaultPrivilegesStmt& statement,
+                                               TranslationContext* context) {
+  const PgQuery__ObjectType type = statement.action->objtype;
+  if (type == PG_QUERY__OBJECT_TYPE__OBJECT_FUNCTION || type == PG_QUERY__OBJECT_TYPE__OBJECT_TYPE) {
+    return Unsupported("ALTER DEFAULT PRIVILEGES ON " + KeywordsOf(type) + "S", context,
+                       "Everybody may use all functions and types.");
+  }
+  TranslatedStatement action = GrantStatement(*statement.action, context);
+  const Grant* const grant = std::get_if<Grant>(&action.body);
+  if (grant == nullptr) return action;
+  if (!grant->columns.empty()) context->Refuse("0LP01", "default privileges cannot be set for columns");
+  AlterDefaultPrivileges alter{.grant = *grant};
+  for (const Node* node : List(statement.n_options, statement.options)) {
+    const bool are_roles = std::string_view(node->def_elem->defname) == "roles";
+    std::vector<std::string>& names = are_roles ? alter.roles : alter.schemas;
+    if (!names.empty()) context->Refuse("42601", "conflicting or redundant options");
+    const PgQuery__List& list = *node->def_elem->arg->list;
+    for (const Node* item : List(list.n_items, list.items))
+      names.push_back(are_roles ? RoleName(*item->role_spec) : std::string(StringOf(item)));
+  }
+  return ObjectStatementOf("ALTER DEFAULT PRIVILEGES", std::move(alter));
+}
+
 }  // namespace tusk::sql::dialect

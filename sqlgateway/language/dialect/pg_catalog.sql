@@ -154,7 +154,8 @@ CREATE MACRO pgc.pg_get_keywords() AS TABLE
 
 -- Users.
 CREATE MACRO pgc.pg_get_userbyid(role_oid) AS tusk_user_name(role_oid::UINTEGER);
-CREATE VIEW pgc.k_users AS FROM tusk_users() UNION SELECT oid, name, oid = 10 FROM tusk_remote_users();
+CREATE VIEW pgc.k_users AS FROM tusk_users() UNION SELECT oid, name, oid = 10 FROM tusk_remote_users()
+  UNION SELECT role_oid, role_name, role_oid = 10 FROM tusk_default_privileges();
 CREATE VIEW pgc.pg_authid AS
   SELECT oid, name AS rolname, superuser AS rolsuper, true AS rolinherit, superuser AS rolcreaterole, superuser AS rolcreatedb, true AS rolcanlogin,
     false AS rolreplication, superuser AS rolbypassrls, -1::INTEGER AS rolconnlimit, NULL::VARCHAR AS rolpassword, NULL::TIMESTAMPTZ AS rolvaliduntil
@@ -562,7 +563,9 @@ CREATE TABLE pgc.pg_conversion(oid UINTEGER, conname VARCHAR, connamespace UINTE
 CREATE TABLE pgc.pg_cursors(name VARCHAR, statement VARCHAR, is_holdable BOOLEAN, is_binary BOOLEAN, is_scrollable BOOLEAN,
   creation_time TIMESTAMPTZ);
 CREATE TABLE pgc.pg_db_role_setting(setdatabase UINTEGER, setrole UINTEGER, setconfig VARCHAR[]);
-CREATE TABLE pgc.pg_default_acl(oid UINTEGER, defaclrole UINTEGER, defaclnamespace UINTEGER, defaclobjtype VARCHAR, defaclacl VARCHAR[], tableoid UINTEGER);
+CREATE VIEW pgc.pg_default_acl AS
+  SELECT oid, role_oid AS defaclrole, schema_oid AS defaclnamespace, object_type AS defaclobjtype, acl AS defaclacl, 826::UINTEGER AS tableoid
+  FROM tusk_default_privileges();
 CREATE TABLE pgc.pg_event_trigger(oid UINTEGER, evtname VARCHAR, evtevent VARCHAR, evtowner UINTEGER, evtfoid UINTEGER, evtenabled VARCHAR,
   evttags VARCHAR[], tableoid UINTEGER, xmin UINTEGER);
 CREATE TABLE pgc.pg_group(groname VARCHAR, grosysid UINTEGER, grolist UINTEGER[]);

@@ -124,6 +124,8 @@ TranslatedStatement TranslateStatement(const Node& node, TranslationContext* con
     case PG_QUERY__NODE__NODE_ALTER_OWNER_STMT: return OwnerStatement(*node.alter_owner_stmt, context);
     case PG_QUERY__NODE__NODE_SEC_LABEL_STMT: return LabelStatement(*node.sec_label_stmt, context);
     case PG_QUERY__NODE__NODE_COMMENT_STMT: return CommentStatement(*node.comment_stmt, context);
+    case PG_QUERY__NODE__NODE_ALTER_DEFAULT_PRIVILEGES_STMT:
+      return DefaultPrivilegesStatement(*node.alter_default_privileges_stmt, context);
     case PG_QUERY__NODE__NODE_GRANT_STMT: return GrantStatement(*node.grant_stmt, context);
 
     case PG_QUERY__NODE__NODE_TRANSACTION_STMT: return TransactionStatement(*node.transaction_stmt, context);

@@ -51,6 +51,7 @@ TranslatedStatement CreateSchemaStatement(const PgQuery__CreateSchemaStmt& state
 TranslatedStatement DropStatement(const PgQuery__DropStmt& statement, TranslationContext* context);
 TranslatedStatement LabelStatement(const PgQuery__SecLabelStmt& statement, TranslationContext* context);
 TranslatedStatement CommentStatement(const PgQuery__CommentStmt& statement, TranslationContext* context);
+TranslatedStatement DefaultPrivilegesStatement(const PgQuery__AlterDefaultPrivilegesStmt& statement, TranslationContext* context);
 TranslatedStatement GrantStatement(const PgQuery__GrantStmt& statement, TranslationContext* context);
 // data_changes.cc
 TranslatedStatement CopyStatement(const PgQuery__CopyStmt& statement, TranslationContext* context);

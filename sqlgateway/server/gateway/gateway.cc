@@ -450,6 +450,7 @@ void Gateway::Impl::Stop() {
     if (views) views->Stop();
     if (narrowing) narrowing->Stop();
     if (subscription_process) subscription_process->Stop();
+    if (password_migration) password_migration->Stop();
     http.Stop();
     if (login_work) login_work->Stop();
     tasks.CancelAndWait();
@@ -493,7 +494,22 @@ Result<std::unique_ptr<Gateway>> Gateway::Start(const config::Config& config, co
     gateway->impl_->narrowing.emplace(BackgroundProcess::Options{program, std::move(environment), std::move(client),
                                                                  HadWarehouseAtStart{config.Get(kWarehouse)}});
   }
+  if (!view_program.empty()) {
+    TUSK_ASSIGN(dfs::ClientOptions client, dfs::ClientOptions::FromConfig(config));
+    std::vector<std::string> environment = WorkerOptions(config, program).environment;
+    environment.push_back(std::string(link::kMovePasswords) + "=1");
+    // It runs once at each start, so the last gateway to be upgraded finds all that the others have stored.
+    auto is_due = [warehouse = config.Get(kWarehouse), has_looked = false](const auto& files) mutable -> Result<bool> {
+      if (has_looked) return false;
+      const Result<bool> exists = files->Exists(warehouse);
+      has_looked = exists.ok();
+      return exists;
+    };
+    gateway->impl_->password_migration.emplace(
+        BackgroundProcess::Options{view_program, std::move(environment), std::move(client), std::move(is_due)});
+  }
   TUSK_TRY(gateway->impl_->Open());
+  if (gateway->impl_->password_migration) gateway->impl_->password_migration->Start();
   if (gateway->impl_->narrowing) gateway->impl_->narrowing->Start();
   if (gateway->impl_->views) gateway->impl_->views->Start();
   if (gateway->impl_->subscription_process) gateway->impl_->subscription_process->Start();

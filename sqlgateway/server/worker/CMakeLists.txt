@@ -6,7 +6,7 @@ if(TUSK_HAS_SQL)
       operations/alter_table.cc operations/copy.cc operations/create_table.cc operations/create_view.cc operations/delete.cc operations/drop.cc
       hive/alter.cc hive/create_and_drop.cc hive/external_partitions.cc hive/file_changes.cc hive/file_writer.cc hive/hive.cc hive/hive_table.cc
       hive/insert_rows.cc hive/load.cc hive/partitions.cc hive/plain_overwrite.cc hive/show.cc hive/database_attributes.cc hive/dumped_labels.cc hive/register.cc
-      operations/explain.cc operations/grant.cc operations/indexes.cc operations/insert.cc operations/maintain.cc operations/merge.cc operations/query.cc operations/steps.cc operations/update.cc
+      operations/default_privileges.cc operations/explain.cc operations/grant.cc operations/indexes.cc operations/insert.cc operations/maintain.cc operations/merge.cc operations/query.cc operations/steps.cc operations/update.cc
       operations/create_model.cc operations/optimize.cc operations/autovacuum.cc operations/undo.cc operations/undrop.cc operations/restore_ingested.cc operations/restore_schema.cc operations/unnamed_schema.cc
       operations/wait_for_view.cc system/model_list.cc system/table_listings.cc system/lineage_tables.cc system/table_sources.cc
       client_messages.cc insert_batch.cc session_batches.cc session_replies.cc

@@ -10,9 +10,11 @@
 #include "common/base/try.h"
 #include "dfs/client/expiry_time.h"
 #include "dfs/protocol/directory_owner.h"
+#include "dfs/protocol/path.h"
 #include "mapreduce/distcp/parallel.h"
 #include "sqlgateway/storage/catalog/catalog_versions.h"
 #include "sqlgateway/storage/catalog/file_names.h"
+#include "sqlgateway/storage/catalog/passwords.h"
 
 namespace tusk::sql::catalog {
 namespace {
@@ -31,7 +33,10 @@ uint32_t OidOf(const dfs::FileStatus& status) { return 16'384 + static_cast<uint
 std::string NameOf(const dfs::FileStatus& status) { return status.path.substr(status.path.rfind('/') + 1); }
 
 // Whoever has got the status could reach the file.
-bool IsReadableByAll(const dfs::FileStatus& status) { return !status.has_acl && (status.mode & 0444) == 0444; }
+bool IsSurelyReadable(const dfs::FileStatus& status, const dfs::FileSystem& files) {
+  if (!status.has_acl && (status.mode & 0444) == 0444) return true;
+  return (status.mode & 0400) != 0 && status.owner == dfs::PathName(files.HomeDirectory());
+}
 
 bool FitsAFile(const std::string& name) {
   return !name.empty() && FileNameOf(name).size() <= dfs::kMaxNameBytes && name.find('\0') == name.npos;
@@ -119,10 +124,11 @@ Status Catalog::DropTemporary() {
 
 std::string SequenceFolder(const std::string& folder, const std::string& id) { return folder + "/" + kSequenceFolder + id; }
 
-bool IsLeftOver(const dfs::FileStatus& folder, const std::set<std::string>& sequences, int64_t now_ms) {
+bool IsLeftOver(const dfs::FileStatus& folder, const std::set<std::string>& named, int64_t now_ms) {
   const std::string name = NameOf(folder);
-  const bool unused = name.starts_with(kTemporaryFolder) || name.starts_with(".query-") ||
-                      (name.starts_with(kSequenceFolder) && !sequences.contains(folder.path));
+  const bool unused =
+      name.starts_with(kTemporaryFolder) || name.starts_with(".query-") ||
+      ((name.starts_with(kSequenceFolder) || name.starts_with(kPasswordFolderPrefix)) && !named.contains(folder.path));
   return unused && folder.modified_ms < now_ms - 7 * kDayMillis;
 }
 
@@ -162,7 +168,7 @@ Result<Relation> Catalog::FromStatus(const std::string& schema, const dfs::FileS
   if (!kept.definition || kept.modified_ms != status.modified_ms) {
     TUSK_ASSIGN(DefinitionPtr definition, ReadDefinitionFile(*files_, status.path));
     kept = {status.modified_ms, std::move(definition)};
-  } else if (!IsReadableByAll(status)) {
+  } else if (!IsSurelyReadable(status, *files_)) {
     TUSK_TRY(files_->CheckAccess(status.path, kRead));  // another user may have read it
   }
   relation.definition = kept.definition;
@@ -209,10 +215,15 @@ Result<std::optional<Relation>> Catalog::Find(const std::string& schema, const s
   return std::optional(std::move(relation));
 }
 
+std::shared_ptr<dfs::FileSystem> Catalog::FilesOfTable(const std::string& folder) const {
+  const std::shared_ptr<dfs::FileSystem> borrowed = borrowed_ ? borrowed_(folder) : nullptr;
+  return borrowed ? borrowed : files_;
+}
+
 Result<tables::SnapshotPtr> Catalog::Snapshot(const std::string& folder) {
   if (snapshots_.size() > kMaxKept) snapshots_.clear();
   tables::SnapshotPtr& kept = snapshots_[folder];
-  auto latest = tables::Latest(*files_, folder, format_, kept);
+  auto latest = tables::Latest(*FilesOfTable(folder), folder, format_, kept);
   if (latest.ok()) kept = *latest;
   return latest;
 }

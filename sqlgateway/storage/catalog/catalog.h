@@ -92,6 +92,12 @@ class Catalog {
   const tables::CheckpointFormat& format() const { return format_; }
   dfs::FileSystem& files() const { return *files_; }
   std::shared_ptr<dfs::FileSystem> shared_files() const { return files_; }
+  // Returns the files with which a table is changed and its log is read. They are its owner's while a grantee changes it, so
+  // never use them for a path that a user has written, and never take their success for a privilege.
+  std::shared_ptr<dfs::FileSystem> FilesOfTable(const std::string& folder) const;
+  // `borrowed` returns null for a table that the user at hand reaches with their own rights.
+  using BorrowedFiles = std::function<std::shared_ptr<dfs::FileSystem>(const std::string& folder)>;
+  void UseBorrowedFiles(BorrowedFiles borrowed) { borrowed_ = std::move(borrowed); }
 
  private:
   const std::string warehouse_;
@@ -99,6 +105,7 @@ class Catalog {
   const tables::CheckpointFormat format_;
   std::shared_ptr<dfs::FileSystem> files_;
   CatchUp catch_up_;
+  BorrowedFiles borrowed_;
   std::map<std::string, tables::SnapshotPtr> snapshots_;  // by folder
   struct Kept {
     int64_t modified_ms = 0;
@@ -109,9 +116,9 @@ class Catalog {
 
 // Where a sequence has its position; `folder` is the warehouse's, or the temporary schema's.
 std::string SequenceFolder(const std::string& folder, const std::string& id);
-// Folders in the warehouse that nobody has used for a week: temporary tables of gateways that were killed, and sequences that have been dropped, if
-// `sequences` does not name them.
-bool IsLeftOver(const dfs::FileStatus& folder, const std::set<std::string>& sequences, int64_t now_ms);
+// Folders in the warehouse that nobody has used for a week: temporary tables of gateways that were killed, and the positions of sequences and the
+// passwords that are not among the `named` ones.
+bool IsLeftOver(const dfs::FileStatus& folder, const std::set<std::string>& named, int64_t now_ms);
 
 // Names are listed in the order of their bytes, so this does not read the rest of a large directory.
 Result<std::vector<dfs::FileStatus>> ListWithPrefix(dfs::FileSystem& files, const std::string& folder, std::string_view prefix);

@@ -8,10 +8,10 @@ namespace tusk::sql {
 namespace {
 
 // "key" and "token" alone are common names of columns.
-constexpr std::string_view kPasswordKeywords[] = {"password",      "passwd",        "pwd",        "passphrase",   "secret",
-                                                  "identified by", "secret_key",    "secret.key", "access_key",   "access.key",
-                                                  "private_key",   "api_key",       "apikey",     "access_token", "auth_token",
-                                                  "session_token", "session.token", "credentials"};
+constexpr std::string_view kPasswordKeywords[] = {"password",      "passwd",        "pwd",         "passphrase",   "secret",
+                                                  "identified by", "secret_key",    "secret.key",  "access_key",   "access.key",
+                                                  "private_key",   "api_key",       "apikey",      "access_token", "auth_token",
+                                                  "session_token", "session.token", "credentials", "key.pem",      "jaas.config"};
 // These count only before a colon, where they cannot be columns.
 constexpr std::string_view kPasswordKeys[] = {"token",       "authorization", "credential", "secretkey",
                                               "secret-key",  "accesskey",     "access-key", "privatekey",

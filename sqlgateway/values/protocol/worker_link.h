@@ -64,6 +64,11 @@ enum Type : char {
 // Each of these has a worker of its own, beyond sql.workers.
 inline constexpr size_t kMaxSessionsWithLocks = 32;
 
+// With this variable, tusk_sqlviews only moves the passwords that 0.3.0 has stored in definitions.
+inline constexpr const char* kMovePasswords = "TUSK_SQL_MOVE_PASSWORDS";
+
+// With this variable, tusk_sqlworker serves no session. It runs catalog::NarrowWarehouse, and exits.
+inline constexpr const char* kNarrowsAccess = "TUSK_SQL_NARROWS_ACCESS";
 // This variable tells tusk_sqlviews or tusk_sqlsubscriptions how its predecessor has ended, if that was unexpected.
 inline constexpr const char* kLastViewProcessEnd = "TUSK_SQL_LAST_VIEW_PROCESS_END";
 

@@ -9,6 +9,7 @@
 #include "common/text/ascii.h"
 #include "common/text/sql_template.h"
 #include "sqlgateway/execution/engine/engine.h"
+#include "sqlgateway/storage/catalog/passwords.h"
 #include "sqlgateway/storage/files/file_options.h"
 
 namespace tusk::sql::warehouse {
@@ -52,6 +53,7 @@ bool IsLineEncoding(const std::string& name) {
 }
 
 Status SetKafkaOption(const std::string& name, const std::string& value, KafkaTable* table) {
+  if (catalog::IsPasswordReference(name)) return OkStatus();
   if (name.starts_with(kKafkaOptionPrefix)) {
     table->properties[name.substr(kKafkaOptionPrefix.size())] = value;
   } else if (name == "starting_offsets") {

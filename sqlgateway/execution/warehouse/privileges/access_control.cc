@@ -18,7 +18,7 @@ std::string NounAndName(const Securable& object) {
 catalog::AccessList ListOfUncommitted(const Securable& object, const std::string& user) {
   catalog::AccessList list{.type = object.type, .owner = object.owner.empty() ? user : object.owner};
   const bool is_schema = object.type == catalog::ObjectType::kSchema;
-  catalog::SetGranted(catalog::kPublicGrantee, is_schema ? catalog::privilege::kUsage : catalog::privilege::kSelect, &list);
+  catalog::SetGranted(catalog::kPublicGrantee, is_schema ? catalog::privilege::kUsage : catalog::Privileges{0}, &list);
   return list;
 }
 

@@ -7,6 +7,7 @@
 #include "dfs/protocol/directory_guard.h"
 #include "dfs/protocol/path.h"
 #include "sqlgateway/storage/catalog/catalog.h"
+#include "sqlgateway/storage/catalog/passwords.h"
 #include "sqlgateway/storage/catalog/stored_privileges.h"
 
 namespace tusk::sql::warehouse {
@@ -14,8 +15,26 @@ namespace {
 
 using RightsKind = PrivilegeChange::Kind;
 
+// A definition can name the passwords of another user, and those stay that user's.
+Status GivePasswords(catalog::PrivilegePlan& plan, const std::string& path, const std::string& owner) {
+  constexpr uint64_t kMaxBytes = 16 << 20;
+  TUSK_ASSIGN(const std::string text, dfs::ReadWholeFile(plan.files(), path, kMaxBytes));
+  TUSK_ASSIGN(const catalog::Definition definition, catalog::ParseDefinition(text));
+  // The definitions of a schema that is not committed yet are staged in the warehouse itself.
+  for (const std::string_view warehouse : {dfs::PathParent(dfs::PathParent(path)), dfs::PathParent(path)}) {
+    const std::string folder = catalog::PasswordFolderOf(std::string(warehouse), definition);
+    if (folder.empty()) break;
+    TUSK_ASSIGN(const dfs::FileStatus file, plan.files().Stat(path));
+    const Status are_its_own = catalog::WithPasswords(plan.files(), std::string(warehouse), file.owner, definition).status();
+    if (are_its_own.ok()) return plan.ChangeOwner(folder, catalog::ObjectType::kTable, owner);
+    if (are_its_own.code() != Code::kPermissionDenied) return are_its_own;
+  }
+  return OkStatus();
+}
+
 // A definition is read with its owner's rights only if it carries the owner's name as its author.
 Status GiveDefinition(catalog::PrivilegePlan& plan, const std::string& path, const std::string& owner) {
+  TUSK_TRY(GivePasswords(plan, path, owner));
   plan.SetXattr(path, {std::string(catalog::kAuthor), owner});
   return plan.ChangeOwner(path, catalog::ObjectType::kDefinition, owner);
 }

@@ -1,11 +1,13 @@
 #include "sqlgateway/execution/warehouse/transactions/commit_step.h"
 
 #include <algorithm>
+#include <functional>
 #include <iterator>
 #include <set>
 #include <utility>
 
 #include "common/base/try.h"
+#include "sqlgateway/execution/warehouse/privileges/initial_privileges.h"
 #include "sqlgateway/execution/warehouse/privileges/privilege_changes.h"
 #include "sqlgateway/execution/warehouse/transactions/catalog_conflicts.h"
 #include "sqlgateway/execution/warehouse/transactions/lock_conflicts.h"
@@ -30,6 +32,7 @@ Status CommitStep::PlanNames() {
   moves_.steps.insert(moves_.steps.end(), file_moves_.begin(), file_moves_.end());
   dfs::FileSystem& files = context_.catalog.files();
   for (const PrivilegeChange& change : context_.transaction.rights()) {
+    if (!change.defaults_of.empty()) continue;
     const std::string stored = moves_.PathBefore(context_.catalog.FolderOf(change.schema, change.name));
     if (!IsHiddenPath(stored)) continue;
     if (context_.transaction.Find(stored) != nullptr) TUSK_TRY(files.Mkdirs(stored));  // a table without rows yet
@@ -42,9 +45,11 @@ Status CommitStep::PlanNames() {
 Status CommitStep::PlanPrivileges() {
   catalog::PrivilegePlan plan(context_.catalog.files());
   for (const PrivilegeChange& change : context_.transaction.rights()) {
+    if (!change.defaults_of.empty()) continue;
     const std::string stored = moves_.PathBefore(context_.catalog.FolderOf(change.schema, change.name));
     if (!IsHiddenPath(stored)) TUSK_TRY(PlanPrivilegeChange(plan, stored, change));
   }
+  TUSK_TRY(PlanDefaultPrivileges(context_, std::bind_front(&Moves::PathBefore, &moves_), &plan));
   privileges_ = plan.Changes();
   return OkStatus();
 }

@@ -7,9 +7,11 @@
 #include "common/base/try.h"
 #include "dfs/protocol/path.h"
 #include "sqlgateway/execution/warehouse/names/renamed_references.h"
+#include "sqlgateway/execution/warehouse/privileges/initial_privileges.h"
 #include "sqlgateway/execution/warehouse/privileges/privilege_changes.h"
 #include "sqlgateway/execution/warehouse/transactions/former_tables.h"
 #include "sqlgateway/storage/catalog/file_names.h"
+#include "sqlgateway/storage/catalog/passwords.h"
 
 namespace tusk::sql::warehouse {
 namespace {
@@ -27,14 +29,33 @@ Result<dfs::PathCondition> AsItIs(dfs::FileSystem& files, const std::string& pat
   return dfs::PathCondition{.path = path, .inode = file->inode};
 }
 
+// The passwords belong to the owner of the definition, who is that of its predecessor if it has one.
+Status StagePasswords(Context& context, const std::string& predecessor, catalog::Definition* definition, Moves* moves) {
+  dfs::FileSystem& files = context.catalog.files();
+  std::string owner = context.user;
+  if (!predecessor.empty()) {
+    const Result<dfs::FileStatus> replaced = files.Stat(predecessor);
+    if (replaced.status().code() != Code::kNotFound) TUSK_TRY(replaced.status());
+    if (replaced.ok()) owner = replaced->owner;
+  }
+  TUSK_ASSIGN(const std::vector<std::string> made,
+              catalog::StorePasswords(files, context.catalog.warehouse(), owner, definition));
+  moves->staged.insert(moves->staged.end(), made.begin(), made.end());
+  return OkStatus();
+}
+
 Status StageDefinition(Context& context, const NameChange& change, const std::string& place, const std::string& predecessor,
                        Moves* moves) {
   const std::string path = context.names.PathForNew(change.schema);
   moves->steps.push_back({path, place});
   moves->staged.push_back(path);
-  // Nobody else writes it, whatever the schema says of what comes into it: see privilege_changes.h.
-  TUSK_TRY(dfs::WriteWholeFile(context.catalog.files(), path, change.definition,
-                               {.create_parents = false, .durable = true, .mode = dfs::NewMode{0644, 0644}}));
+  TUSK_ASSIGN(catalog::Definition definition, catalog::ParseDefinition(change.definition));
+  const bool has_passwords = catalog::HasPasswords(definition);
+  if (has_passwords) TUSK_TRY(StagePasswords(context, change.replace ? predecessor : "", &definition, moves));
+  // Everybody may use types and functions. Nobody else writes a definition, whatever the schema says of what comes into it.
+  const dfs::NewMode mode = catalog::ObjectPrefixOf(change.name).empty() ? kOwnersFile : dfs::NewMode{0644, 0644};
+  TUSK_TRY(dfs::WriteWholeFile(context.catalog.files(), path, has_passwords ? catalog::ToJson(definition) : change.definition,
+                               {.create_parents = false, .durable = true, .mode = mode}));
   TUSK_TRY(context.catalog.SignDefinition(path, context.user));
   return change.replace ? CopyPrivileges(context.catalog.files(), predecessor, path) : OkStatus();
 }

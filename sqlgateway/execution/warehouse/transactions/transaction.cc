@@ -291,12 +291,18 @@ std::string Transaction::Encode() const {
   out.Number(rights_.size());
   for (const PrivilegeChange& change : rights_) {
     out.Number(static_cast<uint64_t>(change.kind));
-    for (const std::string* text : {&change.schema, &change.name, &change.folder, &change.user}) out.Text(*text);
+    for (const std::string* text : {&change.schema, &change.name, &change.folder, &change.user, &change.defaults_of})
+      out.Text(*text);
     out.Number(change.privileges);
     out.Number(static_cast<uint64_t>(change.type));
   }
   out.Text(remote_catalog_);
   Put(uses_, &out);
+  out.Number(lenders_.size());
+  for (const auto& [folder, owner] : lenders_) {
+    out.Text(folder);
+    out.Text(owner);
+  }
   reads_.Write(&out);
   return out.Take();
 }
@@ -343,13 +349,17 @@ Result<Transaction> Transaction::Decode(std::string_view bytes) {
   for (uint64_t left = in.Number(); left > 0 && in.ok(); --left) {
     PrivilegeChange change;
     change.kind = static_cast<PrivilegeChange::Kind>(in.Number());
-    for (std::string* text : {&change.schema, &change.name, &change.folder, &change.user}) *text = in.Text();
+    for (std::string* text : {&change.schema, &change.name, &change.folder, &change.user, &change.defaults_of}) *text = in.Text();
     change.privileges = static_cast<catalog::Privileges>(in.Number());
     change.type = static_cast<catalog::ObjectType>(in.Number());
     transaction.rights_.push_back(std::move(change));
   }
   transaction.remote_catalog_ = in.Text();
   Take(&in, &transaction.uses_);
+  for (uint64_t left = in.Number(); left > 0 && in.ok(); --left) {
+    const std::string folder(in.Text());
+    transaction.lenders_[folder] = in.Text();
+  }
   transaction.reads_ = CatalogReads::Read(&in);
   if (!in.AtEnd()) return Corruption("the changes of an open transaction cannot be read");
   return transaction;
@@ -423,6 +433,7 @@ void Transaction::Clear() {
   names_.clear();
   rights_.clear();
   uses_.clear();
+  lenders_.clear();
   reads_ = {};
   remote_catalog_.clear();
 }

@@ -111,6 +111,8 @@ struct PrivilegeChange {
   std::string user{};            // "public": everybody
   catalog::Privileges privileges = 0;
   catalog::ObjectType type = catalog::ObjectType::kTable;
+  // If this is not empty, the change is one of this role's default privileges for the type, in the schema or else everywhere.
+  std::string defaults_of{};
 };
 
 // A change of a setting, which is undone when its transaction is rolled back or, if it is local, when it ends.
@@ -162,6 +164,8 @@ class Transaction {
   void Forget(const std::string& folder);
   // By folder. They are recorded only in a transaction that can have several statements.
   std::map<std::string, TableUse>& uses() { return uses_; }
+  // The owners whose rights it uses for the tables of others, by folder. See privileges/borrowed_tables.h.
+  std::map<std::string, std::string>& lenders() { return lenders_; }
   CatalogReads& reads() { return reads_; }
   const CatalogReads& reads() const { return reads_; }
   void NoteRead(const std::string& folder, const tables::Snapshot& table);
@@ -186,6 +190,7 @@ class Transaction {
   std::vector<NameChange> names_;
   std::vector<PrivilegeChange> rights_;
   std::map<std::string, TableUse> uses_;
+  std::map<std::string, std::string> lenders_;
   CatalogReads reads_;
   std::string remote_catalog_;
   TransactionState state_;

@@ -1,10 +1,12 @@
 // CREATE and DROP of tables, views and databases.
 #include <algorithm>
+#include <tuple>
 
 #include "common/base/try.h"
 #include "common/text/ascii.h"
 #include "common/text/sql_template.h"
 #include "dfs/protocol/path.h"
+#include "sqlgateway/execution/warehouse/privileges/initial_privileges.h"
 #include "sqlgateway/execution/warehouse/properties/field_properties.h"
 #include "sqlgateway/server/worker/authorize.h"
 #include "sqlgateway/server/worker/hive/database_attributes.h"
@@ -67,7 +69,9 @@ Status CreateExternalTable(Work& work, const hive::CreateTable& create, const Hi
   if (status.ok() && !status->is_directory)
     return Refuse(sqlstate::kInvalidTableDefinition, "the location " + location + " is a file",
                   "Name the directory that has the table's files.");
-  if (const Status made = status.ok() ? OkStatus() : MakeDirectoryOfUser(work, location); !made.ok())
+  Status made = status.ok() ? OkStatus() : MakeDirectoryOfUser(work, std::string(dfs::PathParent(location)));
+  if (made.ok() && !status.ok()) made = files.Mkdirs(location, false, warehouse::kOwnersDirectory);
+  if (!made.ok())
     return Refuse(FromStatus(made).code, "cannot create the table's directory: " + made.message(),
                   "Give it a LOCATION that you may write to.");
   if (create.query) {
@@ -77,8 +81,14 @@ Status CreateExternalTable(Work& work, const hive::CreateTable& create, const Hi
                     "Choose a new or empty directory.");
   }
   DefineHiveRelation(work, name, definition, false);
-  if (!hive::IsOnlyForSpark(table.properties)) TUSK_TRY(CheckIsReadable(work, name));
-  return RestrictNewRelation(work, name.schema, name.name, catalog::ObjectType::kDefinition);
+  const Status readable = hive::IsOnlyForSpark(table.properties) ? OkStatus() : CheckIsReadable(work, name);
+  // The next attempt would take the directory for one with permissions of its own.
+  if (!readable.ok() && !status.ok()) std::ignore = files.Delete(location, false, dfs::Trash::kSkip);
+  TUSK_TRY(readable);
+  // A directory that holds nothing but what this table writes has the table's privileges.
+  const bool is_its_own = !status.ok() || (create.query && status->owner == work.user);
+  return warehouse::SetInitialPrivileges(work,
+                                         {name.schema, name.name, catalog::ObjectType::kDefinition, is_its_own ? location : ""});
 }
 
 Status CreateDeltaTable(Work& work, const HiveTable& table) {
@@ -163,6 +173,7 @@ Status AnnotateDeltaTable(Work& work, const dialect::Name& name, const std::vect
     if (field != metadata.fields.end() && !column.comment.empty())
       warehouse::SetFieldProperty(warehouse::field_property::kComment, column.comment, &*field);
   }
+  for (const auto& [key, value] : properties) TUSK_TRY(CheckIsNoPassword(key, value));
   for (const auto& [key, value] : properties)
     (key == "comment" ? metadata.description : metadata.configuration[std::string(kHivePropertyPrefix) + key]) = value;
   if (metadata == snapshot->metadata) return OkStatus();
@@ -177,7 +188,7 @@ Result<Outcome> RunHive(Work& work, FileChanges& files, const hive::CreateTable&
   HiveTable table{.columns = create.columns, .partition_count = create.partition_count, .properties = create.properties};
   TUSK_ASSIGN(table.relation.schema, work.names.SchemaForNew({create.name.schema, create.name.name}, create.temporary));
   table.relation.name = create.name.name;
-  TUSK_ASSIGN(const auto existing, work.names.Find(table.name()));
+  TUSK_ASSIGN(const auto existing, work.names.FindEvenUnreadable(table.name()));
   if (existing && !create.if_not_exists)
     return Refuse(sqlstate::kDuplicateTable, "relation \"" + create.name.name + "\" already exists");
   if (existing) return Outcome{"CREATE TABLE"};
@@ -212,7 +223,7 @@ Result<Outcome> RunHive(Work& work, FileChanges& /*files*/, const hive::CreateVi
   TUSK_TRY(catalog::CheckName(create.name.name));
   TUSK_ASSIGN(const std::string schema, work.names.SchemaForNew({create.name.schema, create.name.name}));
   const dialect::Name name{schema, create.name.name};
-  TUSK_ASSIGN(const auto existing, work.names.Find(name));
+  TUSK_ASSIGN(const auto existing, work.names.FindEvenUnreadable(name));
   if (existing && create.if_not_exists) return Outcome{"CREATE VIEW"};
   if (existing && !(create.replace && existing->Is(catalog::Definition::Kind::kView)))
     return Refuse(sqlstate::kDuplicateTable, "relation \"" + name.name + "\" already exists");
@@ -233,7 +244,7 @@ Result<Outcome> RunHive(Work& work, FileChanges& /*files*/, const hive::CreateVi
   definition.text = "FROM (" + hive::SelectText(expressions, names, rows.from) + ") AS hive_view";
   DefineHiveRelation(work, name, definition, existing.has_value());
   TUSK_TRY(CheckIsReadable(work, name));
-  if (!existing) TUSK_TRY(RestrictNewRelation(work, schema, name.name, catalog::ObjectType::kDefinition));
+  if (!existing) TUSK_TRY(warehouse::SetInitialPrivileges(work, {schema, name.name}));
   return Outcome{"CREATE VIEW"};
 }
 

@@ -13,6 +13,7 @@
 #include "sqlgateway/language/hive/parse.h"
 #include "sqlgateway/language/hive/storage.h"
 #include "sqlgateway/server/worker/settings.h"
+#include "sqlgateway/server/worker/shown_passwords.h"
 #include "sqlgateway/storage/files/file_options.h"
 #include "sqlgateway/storage/files/hive_table.h"
 
@@ -108,6 +109,10 @@ void DefineHiveRelation(Work& work, const dialect::Name& name, const catalog::De
 Result<HiveTable> OpenHiveTable(Work& work, const hive::TableName& name) {
   HiveTable table;
   TUSK_ASSIGN(table.relation, work.names.Get({name.schema, name.name}));
+  if (table.relation.definition) {
+    TUSK_ASSIGN(catalog::Definition shown, DefinitionShownTo(work.user, work.catalog, table.relation));
+    table.relation.definition = std::make_shared<const catalog::Definition>(std::move(shown));
+  }
   if (table.relation.is_table()) {
     TUSK_ASSIGN(table.snapshot, work.names.Described(table.relation));
     DescribeDeltaTable(&table);

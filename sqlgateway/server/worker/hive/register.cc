@@ -5,10 +5,12 @@
 #include "common/base/try.h"
 #include "common/text/delimited.h"
 #include "common/text/sql_template.h"
+#include "sqlgateway/execution/warehouse/privileges/initial_privileges.h"
 #include "sqlgateway/language/hive/parse.h"
 #include "sqlgateway/server/worker/authorize.h"
 #include "sqlgateway/server/worker/hive/database_attributes.h"
 #include "sqlgateway/server/worker/hive/statements.h"
+#include "sqlgateway/server/worker/operations/grant.h"
 #include "sqlgateway/server/worker/operations/operations.h"
 #include "sqlgateway/storage/catalog/stored_privileges.h"
 
@@ -41,7 +43,7 @@ Status RegisterDeltaTable(Work& work, const hive::CreateTable& table) {
   catalog::Definition definition{.kind = catalog::Definition::Kind::kTable, .location = table.location};
   SetHiveProperties(table.properties, &definition);
   DefineHiveRelation(work, RegisteredName(table), definition, false);
-  return RestrictNewRelation(work, table.name.schema, table.name.name, catalog::ObjectType::kDefinition);
+  return warehouse::SetInitialPrivileges(work, {table.name.schema, table.name.name});
 }
 
 // Hive names the directory after the values as they were written, such as month=01.
@@ -145,9 +147,10 @@ Status RegisterRelation(Work& work, FileChanges& files, hive::Register registrat
   if (existing && registration.is_import && IsRegisteredAs(*existing, object)) return OkStatus();
   if (existing) return Refuse(sqlstate::kDuplicateTable, "relation \"" + object.name.name + "\" already exists");
   TUSK_TRY(is_view ? DefineRegisteredView(work, files, object, false) : RegisterTable(work, files, registration));
-  return registration.owner.empty() || registration.owner == work.user
-             ? OkStatus()
-             : GiveDefinitionTo(work, RegisteredName(object), registration.owner);
+  if (!registration.owner.empty() && registration.owner != work.user)
+    return GiveDefinitionTo(work, RegisteredName(object), registration.owner);
+  // Spark writes the files of a table before it creates the table. Imported files keep the permissions of their copy.
+  return is_view || registration.is_import ? OkStatus() : CloseDirectoryOfNewHiveTable(work, RegisteredName(object));
 }
 
 }  // namespace
@@ -155,8 +158,9 @@ Status RegisterRelation(Work& work, FileChanges& files, hive::Register registrat
 Status GiveDefinitionTo(Work& work, const dialect::Name& name, const std::string& owner) {
   TUSK_ASSIGN(const bool is_superuser, catalog::IsSuperuser(work.catalog.files()));
   if (!is_superuser) return Refuse(sqlstate::kNoPermission, "only a superuser can give \"" + name.name + "\" to " + owner);
+  const std::string folder = warehouse::FolderOfNewDefinition(work.transaction, name.schema, name.name);
   work.transaction.Add(
-      {warehouse::PrivilegeChange::Kind::kOwner, name.schema, name.name, "", owner, 0, catalog::ObjectType::kDefinition});
+      {warehouse::PrivilegeChange::Kind::kOwner, name.schema, name.name, folder, owner, 0, catalog::ObjectType::kDefinition});
   return OkStatus();
 }
 
@@ -168,7 +172,7 @@ Status DefineRegisteredView(Work& work, FileChanges& files, const hive::CreateTa
   // In Hive, a view gives its readers no access to its tables.
   definition.options.emplace_back(catalog::kReadsAsUserOption, "true");
   DefineHiveRelation(work, RegisteredName(view), definition, replace);
-  return replace ? OkStatus() : RestrictNewRelation(work, view.name.schema, view.name.name, catalog::ObjectType::kDefinition);
+  return replace ? OkStatus() : warehouse::SetInitialPrivileges(work, {view.name.schema, view.name.name});
 }
 
 Result<Outcome> RunHive(Work& work, FileChanges& files, const hive::Register& registration) {

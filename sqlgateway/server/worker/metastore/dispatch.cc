@@ -1,5 +1,6 @@
 // Chooses the operation for a call of the metastore.
 #include "common/base/try.h"
+#include "dfs/protocol/path.h"
 #include "sqlgateway/execution/warehouse/privileges/privilege_changes.h"
 #include "sqlgateway/server/worker/metastore/operations.h"
 
@@ -58,7 +59,11 @@ Status ProtectNewDirectory(Work& work, const ServedTable& served) {
   Status applied = warehouse::ReapplyPrivileges(work.catalog.files(), definition, served.table.location());
   // The table or its schema may have been renamed since the REVOKE.
   TUSK_ASSIGN(const auto gateway, work.names.FilesOfGateway());
-  if (applied.ok()) applied = warehouse::GuardDirectory(*gateway, definition, served.table.location());
+  if (applied.ok()) {
+    applied = warehouse::GuardDirectory(*gateway, definition, served.table.location());
+    // A directory has room for few guards of other names. The table is closed nevertheless, and must stay usable.
+    if (!IsReadFailure(applied) && dfs::PathName(definition) != dfs::PathName(served.table.location())) applied = OkStatus();
+  }
   // The directory may be missing for the moment, or be another user's.
   const bool is_not_its_own = applied.code() == Code::kNotFound || applied.code() == Code::kFailedPrecondition ||
                               applied.code() == Code::kPermissionDenied;

@@ -13,6 +13,7 @@
 #include "sqlgateway/execution/warehouse/files/kafka_tables.h"
 #include "sqlgateway/execution/warehouse/names/analysis.h"
 #include "sqlgateway/execution/warehouse/names/indexed_dependencies.h"
+#include "sqlgateway/execution/warehouse/privileges/initial_privileges.h"
 #include "sqlgateway/execution/warehouse/properties/delta_properties.h"
 #include "sqlgateway/execution/warehouse/properties/field_properties.h"
 #include "sqlgateway/execution/warehouse/properties/numeric_scales.h"
@@ -36,6 +37,7 @@
 #include "sqlgateway/server/worker/run_query.h"
 #include "sqlgateway/server/worker/system/dumped_definition.h"
 #include "sqlgateway/server/worker/table_parts.h"
+#include "sqlgateway/storage/catalog/passwords.h"
 #include "sqlgateway/storage/files/strict_options.h"
 #include "sqlgateway/storage/rowlog/dead_letters.h"
 #include "sqlgateway/storage/tables/keys.h"
@@ -104,7 +106,7 @@ Result<Outcome> RestoreDumpedFiles(Work& work, const dialect::CreateTable& creat
   }
   dumped->location = given.location;
   work.transaction.Add({warehouse::NameChange::Kind::kDefine, schema, create.name.name, "", "", catalog::ToJson(*dumped), false});
-  TUSK_TRY(RestrictNewRelation(work, schema, create.name.name, catalog::ObjectType::kDefinition));
+  TUSK_TRY(warehouse::SetInitialPrivileges(work, {schema, create.name.name}));
   return Outcome{"CREATE TABLE"};
 }
 
@@ -155,7 +157,7 @@ Result<Outcome> DefineFiles(Work& work, const dialect::CreateTable& create, cons
     work.transaction.Add(
         {warehouse::NameChange::Kind::kDefine, schema, create.name.name, "", "", catalog::ToJson(definition), true});
   }
-  TUSK_TRY(RestrictNewRelation(work, schema, create.name.name, catalog::ObjectType::kDefinition));
+  TUSK_TRY(warehouse::SetInitialPrivileges(work, {schema, create.name.name}));
   return Outcome{"CREATE TABLE"};
 }
 
@@ -165,6 +167,30 @@ Status CheckLocationIsEmpty(Work& work, const std::string& location) {
   if (page.entries.empty()) return OkStatus();
   return Refuse(sqlstate::kInvalidTableDefinition, "cannot create a table in " + location + ", which is not empty",
                 "Choose a new or empty directory.");
+}
+
+// Marks a directory that CREATE TABLE has closed. It stays behind, empty, if the transaction is rolled back.
+constexpr char kClaimedLocation[] = "user.tusk.made_for_table";
+
+Result<bool> IsLocationInUse(Work& work, const std::string& location) {
+  const Result<dfs::FileStatus> status = work.catalog.files().Stat(location);
+  if (status.status().code() == Code::kNotFound) return false;
+  TUSK_TRY(status.status());
+  if (!status->is_directory || status->children > 0 || status->owner != work.user) return true;
+  TUSK_ASSIGN(const std::vector<dfs::Xattr> attributes, work.catalog.files().GetXattrs(location, {}));
+  return std::ranges::count(attributes, kClaimedLocation, &dfs::Xattr::name) == 0;
+}
+
+Result<bool> IsFreeOrOwn(Work& work, const std::string& location) {
+  const Result<dfs::FileStatus> status = work.catalog.files().Stat(location);
+  if (status.status().code() == Code::kNotFound) return true;
+  TUSK_TRY(status.status());
+  return status->owner == work.user;
+}
+
+Status ClaimLocation(Work& work, const dialect::Name& table, const std::string& location) {
+  TUSK_TRY(warehouse::SetInitialPrivileges(work, {table.schema, table.name, catalog::ObjectType::kTable, location}));
+  return work.catalog.files().SetXattr(location, {kClaimedLocation, "true"}, dfs::XattrWrite::kAny);
 }
 
 Status SetOptionsOfNewTable(Work& work, const dialect::Options& options, tables::Metadata* metadata) {
@@ -261,12 +287,19 @@ std::map<std::string, std::vector<std::string>> NotedKeys(const tables::Metadata
   return keys;
 }
 
+Status CheckIsNoPassword(const std::string& name, const std::string& value) {
+  if (!catalog::IsPasswordProperty(name, value)) return OkStatus();
+  return Refuse(sqlstate::kInvalidParameter, "the property \"" + name + "\" is a password, which a Delta table cannot keep",
+                "Everybody who may read the table can read its properties.");
+}
+
 Status SetOption(const std::string& spelled, const std::string& value, tables::Metadata* metadata) {
   const std::string name = text::ToLower(spelled);
   if (name.starts_with("delta.")) return warehouse::SetDeltaProperty(spelled, value, metadata);
   if (name == tables::kEnforceKeysOption) return SetKeyEnforcement(value, metadata);
   if (name.starts_with("tusk.")) return Refuse(sqlstate::kInvalidParameter, "unrecognized parameter \"" + name + "\"");
   TUSK_TRY(CheckOptionName(name));
+  TUSK_TRY(CheckIsNoPassword(name, value));
   // Earlier releases stored all names in lower case.
   if (metadata->configuration.erase(spelled) == 0 || IsOwnOption(name)) metadata->configuration.erase(name);
   if (value.empty()) return OkStatus();
@@ -296,7 +329,7 @@ Result<Outcome> CreateRelation(Work& work, const dialect::CreateTable& create, b
   TUSK_ASSIGN(const std::string schema, work.names.SchemaForNew(create.name, create.temporary));
   if (!create.on_commit.empty() && schema != catalog::kTemporary)
     return Refuse(sqlstate::kInvalidTableDefinition, "ON COMMIT can only be used on temporary tables");
-  TUSK_ASSIGN(const auto existing, work.names.Find({schema, create.name.name}));
+  TUSK_ASSIGN(const auto existing, work.names.FindEvenUnreadable({schema, create.name.name}));
   const char* const tag = !create.view_text.empty() ? "CREATE MATERIALIZED VIEW"
                           : create.source           ? "CREATE TABLE AS"
                                                     : "CREATE TABLE";
@@ -323,7 +356,7 @@ Result<Outcome> CreateRelation(Work& work, const dialect::CreateTable& create, b
   if (!location.empty()) {
     TUSK_ASSIGN(location, dfs::NormalizePath(location));
     TUSK_ASSIGN(const bool has_log, work.catalog.files().Exists(location + "/_delta_log"));
-    TUSK_ASSIGN(const bool has_files, ignores_files ? false : work.catalog.files().Exists(location));
+    TUSK_ASSIGN(const bool has_files, ignores_files ? false : IsLocationInUse(work, location));
     const auto property =
         std::ranges::find_if(create.options, [](const auto& option) { return option.first.starts_with("delta."); });
     if (property != create.options.end() && (has_log || (has_files && !create.source))) {
@@ -336,7 +369,9 @@ Result<Outcome> CreateRelation(Work& work, const dialect::CreateTable& create, b
     if (has_log) TUSK_TRY(CheckOnlyNamesData(create));
     work.transaction.Add({warehouse::NameChange::Kind::kDefine, schema, create.name.name, "", "",
                           catalog::ToJson({.kind = catalog::Definition::Kind::kTable, .location = location}), false});
-    TUSK_TRY(RestrictNewRelation(work, schema, create.name.name, catalog::ObjectType::kDefinition));
+    TUSK_ASSIGN(const bool is_own, has_log || ignores_files ? Result<bool>(false) : IsFreeOrOwn(work, location));
+    TUSK_TRY(is_own ? ClaimLocation(work, {schema, create.name.name}, location)
+                    : warehouse::SetInitialPrivileges(work, {schema, create.name.name}));
     if (has_log) return Outcome{tag};
   }
 
@@ -374,6 +409,8 @@ Result<Outcome> CreateRelation(Work& work, const dialect::CreateTable& create, b
   TUSK_TRY(warehouse::CompleteMetadata(nullptr, &metadata));
 
   const std::string folder = location.empty() ? work.names.PathForNew(schema) : location;
+  if (location.empty())
+    TUSK_TRY(warehouse::SetInitialPrivileges(work, {schema, create.name.name, catalog::ObjectType::kTable, folder}));
   std::optional<dialect::Query> source = create.source;
   if (continuous) {
     TUSK_ASSIGN(source, StartGeneration(work, folder, *continuous, &metadata));
@@ -383,7 +420,6 @@ Result<Outcome> CreateRelation(Work& work, const dialect::CreateTable& create, b
   change.protocol = protocol;
   change.operation = create.source ? "CREATE TABLE AS SELECT" : "CREATE TABLE";
   warehouse::RecordOrigin(work, metadata, &change);
-  if (location.empty()) TUSK_TRY(RestrictNewRelation(work, schema, create.name.name, catalog::ObjectType::kTable, folder));
   TUSK_TRY(warehouse::MarkIfDependent(work, table, metadata));
   if (create.source || create.partition_of) work.names.HideFromSearchPath(table);
   if (create.partition_of) TUSK_TRY(AttachPartition(work, *create.partition_of, table, create.bound));

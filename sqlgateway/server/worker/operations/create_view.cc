@@ -2,8 +2,10 @@
 
 #include "common/base/try.h"
 #include "sqlgateway/execution/warehouse/names/analysis.h"
+#include "sqlgateway/execution/warehouse/privileges/initial_privileges.h"
 #include "sqlgateway/server/worker/authorize.h"
 #include "sqlgateway/server/worker/operations/dependents.h"
+#include "sqlgateway/server/worker/operations/grant.h"
 #include "sqlgateway/server/worker/operations/operations.h"
 #include "sqlgateway/server/worker/operations/time_literals.h"
 #include "sqlgateway/server/worker/settings.h"
@@ -41,7 +43,7 @@ Result<Outcome> Run(Work& work, const dialect::CreateView& create) {
   if (reads_temporary && !create.temporary) work.Notice("view \"" + create.name.name + "\" will be a temporary view");
   TUSK_ASSIGN(const std::string schema, work.names.SchemaForNew(create.name, create.temporary || reads_temporary));
   TUSK_ASSIGN(const std::vector<types::Field> source, warehouse::ColumnsOfView(work, create.text));
-  TUSK_ASSIGN(const auto existing, work.names.Find({schema, create.name.name}));
+  TUSK_ASSIGN(const auto existing, work.names.FindEvenUnreadable({schema, create.name.name}));
   const bool is_view = existing && existing->definition && existing->definition->kind == catalog::Definition::Kind::kView;
   if (existing && !(create.replace && is_view))
     return Refuse(sqlstate::kDuplicateTable, "relation \"" + create.name.name + "\" already exists");
@@ -61,7 +63,7 @@ Result<Outcome> Run(Work& work, const dialect::CreateView& create) {
   if (!existing)
     work.transaction.Add({warehouse::NameChange::Kind::kDefine, schema, create.name.name, "", "", catalog::ToJson(definition)});
   TUSK_TRY(existing ? ReplaceView(work, *existing, std::move(definition))
-                    : RestrictNewRelation(work, schema, create.name.name, catalog::ObjectType::kDefinition));
+                    : warehouse::SetInitialPrivileges(work, {schema, create.name.name}));
   return Outcome{"CREATE VIEW"};
 }
 
@@ -82,6 +84,8 @@ Result<Outcome> Run(Work& work, const dialect::CreateSchema& written) {
           {"42939", "unacceptable schema name \"" + create.name + "\"", "The prefix \"pg_\" is reserved for system schemas."});
     work.transaction.Add({warehouse::NameChange::Kind::kCreateSchema, create.name, ""});
     if (!create.owner.empty()) TUSK_TRY(ChangeOwnerLater(work, create.name, nullptr, create.owner));
+    TUSK_ASSIGN(const std::string owner, ResolveUserName(work, create.owner.empty() ? "current_user" : create.owner));
+    TUSK_TRY(warehouse::SetInitialPrivilegesOfSchema(work, create.name, owner));
   }
   return Outcome{"CREATE SCHEMA"};
 }

@@ -1,45 +1,25 @@
+#include "sqlgateway/server/worker/operations/grant.h"
+
 #include <algorithm>
 
 #include "common/base/try.h"
 #include "dfs/protocol/directory_owner.h"
 #include "dfs/protocol/path.h"
 #include "sqlgateway/execution/warehouse/privileges/column_grants.h"
+#include "sqlgateway/execution/warehouse/privileges/initial_privileges.h"
 #include "sqlgateway/execution/warehouse/privileges/privilege_changes.h"
 #include "sqlgateway/execution/warehouse/properties/field_properties.h"
 #include "sqlgateway/server/worker/authorize.h"
 #include "sqlgateway/server/worker/hive/database_attributes.h"
 #include "sqlgateway/server/worker/hive/statements.h"
 #include "sqlgateway/server/worker/operations/operations.h"
-#include "sqlgateway/server/worker/settings.h"
 #include "sqlgateway/storage/catalog/stored_privileges.h"
 #include "sqlgateway/storage/files/hive_table.h"
 
 namespace tusk::sql::worker {
 namespace {
 
-constexpr std::string_view kInvalidGrantOperation = "0LP01", kTooManyGrantees = "54000";
-// An ACL has 32 entries, of which five are not for grantees.
-constexpr size_t kMaxGrantees = 27;
 constexpr size_t kMaxGranteeBytes = 200;
-
-Result<catalog::Privileges> PrivilegesNamedIn(const dialect::Grant& grant, const warehouse::Securable& object) {
-  const catalog::Privileges all = catalog::AllPrivileges(object.type);
-  catalog::Privileges privileges = grant.privileges.empty() ? all : catalog::Privileges{0};
-  for (const std::string& name : grant.privileges) {
-    const auto one = catalog::ParsePrivilege(name);
-    if (!one || (*one & all) == 0)
-      return Refuse(kInvalidGrantOperation, "invalid privilege type " + name + " for " + object.noun);
-    privileges |= *one;
-  }
-  return privileges;
-}
-
-Result<std::string> ResolveUserName(const Work& work, const std::string& name) {
-  if (name == "current_user" || name == "session_user") return work.state.user;
-  if (name.size() > kMaxGranteeBytes || name.find_first_of(":/\n") != name.npos || name == dfs::kDirectoryOwnerName)
-    return Refuse(sqlstate::kUndefinedObject, "role \"" + name.substr(0, kMaxGranteeBytes) + "\" does not exist");
-  return name;
-}
 
 Status GrantOnColumns(Work& work, const dialect::Grant& grant, const dialect::Name& name) {
   if (grant.privileges != std::vector<std::string>{"select"})
@@ -81,10 +61,23 @@ warehouse::PrivilegeChange RightsChangeOn(Work& work, const warehouse::Securable
   return {kind, object.schema, object.name, has_two_parts ? object.path : "", "", 0, object.type};
 }
 
+// Whether the directory of an external Hive table was made with the table, and has had its privileges since.
+Result<bool> HasMadeItsDirectory(Work& work, const catalog::Relation& relation) {
+  const std::string& location = relation.definition->location;
+  if (warehouse::FolderOfNewDefinition(work.transaction, relation.schema, relation.name) == location) return true;
+  const Result<bool> governs =
+      warehouse::GovernsFiles(work.catalog.files(), work.catalog.FolderOf(relation.schema, relation.name));
+  if (IsReadFailure(governs.status())) return governs;
+  if (!governs.ok() || !*governs) return false;
+  const auto list = catalog::ReadAccessList(work.catalog.files(), location, catalog::ObjectType::kTable);
+  if (IsReadFailure(list.status())) return list.status();
+  return list.ok() && list->keeps_owner && list->owner == relation.owner;
+}
+
 // A managed Hive table owns its directory, unless that belongs to another user or holds the files of other tables.
 Result<bool> OwnsItsDirectory(Work& work, const catalog::Relation& relation) {
   const catalog::Definition& definition = *relation.definition;
-  if (HiveFlagOf(HivePropertiesOf(definition), hive::kPurgeProperty) != true) return false;
+  if (HiveFlagOf(HivePropertiesOf(definition), hive::kPurgeProperty) != true) return HasMadeItsDirectory(work, relation);
   const auto directory = work.catalog.files().StatLink(definition.location);
   if (IsReadFailure(directory.status())) return directory.status();
   if (!directory.ok() || !directory->is_directory || directory->owner != relation.owner) return false;
@@ -195,6 +188,25 @@ Status GrantInSchema(Work& work, const dialect::Grant& grant, const std::string&
 
 }  // namespace
 
+Result<catalog::Privileges> PrivilegesNamedIn(const dialect::Grant& grant, const warehouse::Securable& object) {
+  const catalog::Privileges all = catalog::AllPrivileges(object.type);
+  catalog::Privileges privileges = grant.privileges.empty() ? all : catalog::Privileges{0};
+  for (const std::string& name : grant.privileges) {
+    const auto one = catalog::ParsePrivilege(name);
+    if (!one || (*one & all) == 0)
+      return Refuse(kInvalidGrantOperation, "invalid privilege type " + name + " for " + object.noun);
+    privileges |= *one;
+  }
+  return privileges;
+}
+
+Result<std::string> ResolveUserName(const Work& work, const std::string& name) {
+  if (name == "current_user" || name == "session_user") return work.state.user;
+  if (name.size() > kMaxGranteeBytes || name.find_first_of(":/\n") != name.npos || name == dfs::kDirectoryOwnerName)
+    return Refuse(sqlstate::kUndefinedObject, "role \"" + name.substr(0, kMaxGranteeBytes) + "\" does not exist");
+  return name;
+}
+
 Status ChangeOwnerLater(Work& work, const std::string& schema, const catalog::Relation* relation, const std::string& owner) {
   warehouse::AccessControl& access = work.names.access();
   const warehouse::Securable object = relation == nullptr ? access.OfSchema(schema) : access.Of(*relation);
@@ -218,36 +230,21 @@ Status ChangeOwnerLater(Work& work, const std::string& schema, const catalog::Re
                 "Only a superuser can give an object to another user.");
 }
 
-Status RestrictNewRelation(Work& work, const std::string& schema, const std::string& name, catalog::ObjectType type,
-                           const std::string& folder) {
-  if (schema == catalog::kTemporary) return OkStatus();
-  warehouse::AccessControl& access = work.names.access();
-  TUSK_ASSIGN(const catalog::AccessList list, access.ListOn(access.OfSchema(schema), work.state.user));
-  // Every dump begins with these settings. It grants what PUBLIC held, but revokes nothing, because PostgreSQL needs no such step.
-  const bool is_restoring =
-      SettingOf(work.state, "row_security") == "off" && SettingOf(work.state, "check_function_bodies") == "off";
-  const bool is_public =
-      !is_restoring && (catalog::PrivilegesOf(list, catalog::kPublicGrantee) & catalog::privilege::kUsage) != 0;
-  // Earlier releases stored the privileges of a schema as default entries, too.
-  const auto acl = work.catalog.files().GetAcl(work.catalog.FolderOf(schema));
-  if (acl.status().code() != Code::kNotFound) TUSK_TRY(acl.status());
-  const bool inherits = acl.ok() && std::ranges::count(acl->entries, dfs::AclScope::kDefault, &dfs::AclEntry::scope) > 0;
-  if (is_public && !inherits) return OkStatus();
-  warehouse::PrivilegeChange change{warehouse::PrivilegeChange::Kind::kRestrict,
-                                    schema,
-                                    name,
-                                    "",
-                                    catalog::kPublicGrantee,
-                                    is_public ? catalog::privilege::kSelect : catalog::Privileges{0},
-                                    type};
-  if (type == catalog::ObjectType::kSequence) change.folder = folder;
-  if (type == catalog::ObjectType::kTable) {
-    // Rows are written before the commit, and stay there for a while if it never comes. A continuous view has made the directory.
-    if (Status made = work.catalog.files().Mkdirs(folder, false); !made.ok() && made.code() != Code::kAlreadyExists) return made;
-    TUSK_TRY(warehouse::ApplyPrivilegeChange(work.catalog.files(), folder, change));
+Status CloseDirectoryOfNewHiveTable(Work& work, const dialect::Name& name) {
+  TUSK_ASSIGN(const catalog::Relation table, work.names.Get(name));
+  if (table.is_table() || !files::IsHiveTable(table.definition->options)) return OkStatus();
+  const std::string& location = table.definition->location;
+  if (warehouse::FolderOfNewDefinition(work.transaction, name.schema, name.name).empty()) {
+    TUSK_ASSIGN(const bool owns_directory, OwnsItsDirectory(work, table));
+    if (!owns_directory) return OkStatus();
+    TUSK_TRY(warehouse::SetInitialPrivileges(work, {name.schema, name.name, catalog::ObjectType::kDefinition, location}));
   }
-  work.transaction.Add(std::move(change));
-  return OkStatus();
+  // Tables whose directories have their names share one attribute of the parent, which has room for few.
+  const std::string definition = work.catalog.FolderOf(name.schema, name.name);
+  if (dfs::PathName(definition) != dfs::PathName(location)) return OkStatus();
+  TUSK_ASSIGN(const auto gateway, work.names.FilesOfGateway());
+  const Status guarded = warehouse::GuardDirectory(*gateway, definition, location);
+  return guarded.code() == Code::kPermissionDenied ? OkStatus() : guarded;
 }
 
 Result<Outcome> Run(Work& work, const dialect::Grant& grant) {

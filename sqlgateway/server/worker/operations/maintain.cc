@@ -4,6 +4,7 @@
 #include "common/base/try.h"
 #include "dfs/client/expiry_time.h"
 #include "dfs/protocol/path.h"
+#include "sqlgateway/execution/warehouse/names/indexed_dependencies.h"
 #include "sqlgateway/execution/warehouse/properties/field_properties.h"
 #include "sqlgateway/execution/warehouse/rows/unflushed_rows.h"
 #include "sqlgateway/language/dialect/wait_syntax.h"
@@ -14,6 +15,7 @@
 #include "sqlgateway/server/worker/operations/optimize.h"
 #include "sqlgateway/server/worker/operations/undo.h"
 #include "sqlgateway/storage/catalog/file_names.h"
+#include "sqlgateway/storage/catalog/passwords.h"
 #include "sqlgateway/storage/tables/vacuum.h"
 #include "sqlgateway/values/protocol/worker_link.h"
 
@@ -34,9 +36,10 @@ Status VacuumTable(Work& work, const dialect::Name& name) {
   return OkStatus();
 }
 
-// Returns the directories in which sequences keep their positions, spelled as a listing of the warehouse spells them.
+// Returns the directories in which sequences keep their positions and tables their passwords, spelled as a listing of the warehouse spells them.
 // It fails if any definition cannot be read, because the directory of an unknown sequence would be taken for left over.
-Result<std::set<std::string>> FoldersOfSequences(Work& work) {
+Result<std::set<std::string>> FoldersOfDefinitions(Work& work) {
+  const warehouse::SearchRights rights(work.names);
   std::set<std::string> folders;
   TUSK_ASSIGN(const auto schemas, work.catalog.files().List(work.catalog.warehouse()));
   for (const dfs::FileStatus& schema : schemas) {
@@ -48,6 +51,8 @@ Result<std::set<std::string>> FoldersOfSequences(Work& work) {
         return Status(Code::kPermissionDenied, "the definition of " + name + "." + relation.name + " cannot be read");
       if (relation.Is(catalog::Definition::Kind::kSequence))
         folders.insert(dfs::JoinDfsPath(dfs::PathParent(schema.path), dfs::PathName(relation.definition->location)));
+      if (relation.definition)
+        folders.insert(catalog::PasswordFolderOf(std::string(dfs::PathParent(schema.path)), *relation.definition));
     }
   }
   return folders;
@@ -65,16 +70,16 @@ Status DeleteHiddenPlaces(Work& work) {
         TUSK_TRY(files.Delete(entry.path, true, dfs::Trash::kSkip).status());
     }
   }
-  const auto sequences = FoldersOfSequences(work);
-  if (!sequences.ok()) {
-    work.Notice("what killed sessions have left in " + work.catalog.warehouse() + " stays: " + sequences.status().message());
+  const auto named = FoldersOfDefinitions(work);
+  if (!named.ok()) {
+    work.Notice("what killed sessions have left in " + work.catalog.warehouse() + " stays: " + named.status().message());
     return OkStatus();
   }
   TUSK_ASSIGN(const auto entries, files.List(work.catalog.warehouse()));
   for (const dfs::FileStatus& entry : entries) {
     const bool hidden = warehouse::IsHiddenPath(entry.path) && entry.modified_ms < before_ms;
     // These go to the trash: a sequence may have been renamed during the listings, and a session may be idle rather than dead.
-    if (hidden || catalog::IsLeftOver(entry, *sequences, now_ms))
+    if (hidden || catalog::IsLeftOver(entry, *named, now_ms))
       (void)files.Delete(entry.path, true, dfs::Trash::kUse).ok();  // or another user's
   }
   return OkStatus();

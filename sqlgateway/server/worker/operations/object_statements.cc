@@ -1,5 +1,6 @@
 // Passes each statement of dialect/object_statements.h to its operation.
 #include "common/base/try.h"
+#include "sqlgateway/server/worker/operations/grant.h"
 #include "sqlgateway/server/worker/operations/indexes.h"
 #include "sqlgateway/server/worker/operations/materialized_views.h"
 #include "sqlgateway/server/worker/operations/operations.h"
@@ -26,6 +27,7 @@ struct ObjectStatementRunner {
     if (alter.kind == dialect::ObjectKind::kIndex) return AlterIndex(work, alter);
     return alter.kind == dialect::ObjectKind::kFunction ? RenameOrCommentFunction(work, alter) : RenameOrCommentType(work, alter);
   }
+  Status operator()(const dialect::AlterDefaultPrivileges& alter) const { return RunAlterDefaultPrivileges(work, alter); }
   Status operator()(const dialect::RemoteStatement& statement) const { return work.remote->Run(work, statement); }
   Status operator()(const dialect::LockTables& lock) const {
     if (work.state.transaction == 'I')

@@ -31,9 +31,7 @@ bool IsAutoCompaction(const dialect::Maintain& maintain);
 
 // Gives a relation, or without one the schema, to `owner` when the transaction commits. Fails with 42501 if the user may not.
 Status ChangeOwnerLater(Work& work, const std::string& schema, const catalog::Relation* relation, const std::string& owner);
-// Sets the privileges that a new relation starts with: SELECT for PUBLIC if PUBLIC may use the schema, and no others.
-// `folder` is that of a sequence, or the hidden place of a table.
-Status RestrictNewRelation(Work& work, const std::string& schema, const std::string& name, catalog::ObjectType type,
-                           const std::string& folder = {});
+// The properties of a Delta table are in its log, which all its readers can read.
+Status CheckIsNoPassword(const std::string& name, const std::string& value);
 
 }  // namespace tusk::sql::worker

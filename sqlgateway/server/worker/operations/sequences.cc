@@ -4,6 +4,7 @@
 #include "common/base/random.h"
 #include "common/base/try.h"
 #include "common/text/sql_template.h"
+#include "sqlgateway/execution/warehouse/privileges/initial_privileges.h"
 #include "sqlgateway/execution/warehouse/properties/field_properties.h"
 #include "sqlgateway/execution/warehouse/properties/table_properties.h"
 #include "sqlgateway/execution/warehouse/sequences.h"
@@ -81,22 +82,23 @@ Status SetSequenceOwner(Work& work, const dialect::Name& name, const dialect::Op
   });
 }
 
-Status DefineSequence(Work& work, const std::string& schema, const std::string& name, const dialect::Options& options) {
+Status DefineSequence(Work& work, const std::string& schema, const std::string& name, const dialect::Options& options,
+                      bool is_of_column) {
   TUSK_ASSIGN(const catalog::SequenceRules rules, Rules(options));
   const std::string folder = catalog::SequenceFolder(
       schema == catalog::kTemporary ? work.catalog.FolderOf(schema) : work.catalog.warehouse(), std::to_string(SecureRandom64()));
   TUSK_ASSIGN(const std::optional<int64_t> first, RestartValue(options, rules));
-  TUSK_TRY(warehouse::SetPosition(work.catalog.files(), folder, {first.value_or(rules.start), false}));
   work.transaction.Add(
       {warehouse::NameChange::Kind::kDefine, schema, name, "", "", catalog::ToJson(DefinitionOf(folder, rules)), false});
-  return RestrictNewRelation(work, schema, name, catalog::ObjectType::kSequence, folder);
+  TUSK_TRY(warehouse::SetInitialPrivileges(work, {schema, name, catalog::ObjectType::kSequence, folder, is_of_column}));
+  return warehouse::SetPosition(work.catalog.files(), folder, {first.value_or(rules.start), false});
 }
 
 Result<std::string> FreeSequenceName(Work& work, const std::string& schema, const std::string& table, const std::string& column) {
   const std::string name = table + "_" + column + "_seq";
   for (int number = 0;; ++number) {
     const std::string candidate = name + (number == 0 ? "" : std::to_string(number));
-    TUSK_ASSIGN(const auto taken, work.names.Find({schema, candidate}));
+    TUSK_ASSIGN(const auto taken, work.names.FindEvenUnreadable({schema, candidate}));
     if (!taken) return candidate;
   }
 }
@@ -146,12 +148,12 @@ Status NumberBySequence(Work& work, const dialect::Name& table, dialect::Options
       return Refuse("55000", "sequence must be in same schema as table it is linked to");
     sequence = parts.back();
     TUSK_TRY(catalog::CheckName(sequence));
-    TUSK_ASSIGN(const auto taken, work.names.Find({table.schema, sequence}));
+    TUSK_ASSIGN(const auto taken, work.names.FindEvenUnreadable({table.schema, sequence}));
     if (taken) return Refuse(sqlstate::kDuplicateTable, "relation \"" + sequence + "\" already exists");
     options.erase(named);
   }
   options.insert(options.begin(), {"as", types::DisplayName(type)});
-  TUSK_TRY(DefineSequence(work, table.schema, sequence, options));
+  TUSK_TRY(DefineSequence(work, table.schema, sequence, options, true));
   warehouse::SetFieldProperty(warehouse::field_property::kSequence, sequence, field);
   warehouse::SetDefault(warehouse::NextValueExpression(table.schema, sequence), "", field);
   return OkStatus();
@@ -186,13 +188,13 @@ Status AlterIdentity(Work& work, const dialect::AlterAction& action, const diale
 Result<Outcome> Run(Work& work, const dialect::CreateSequence& create) {
   TUSK_TRY(catalog::CheckName(create.name.name));
   TUSK_ASSIGN(const std::string schema, work.names.SchemaForNew(create.name, create.temporary));
-  TUSK_ASSIGN(const auto existing, work.names.Find({schema, create.name.name}));
+  TUSK_ASSIGN(const auto existing, work.names.FindEvenUnreadable({schema, create.name.name}));
   if (existing) {
     if (!create.if_not_exists) return Refuse(sqlstate::kDuplicateTable, "relation \"" + create.name.name + "\" already exists");
     work.Notice("relation \"" + create.name.name + "\" already exists, skipping");
     return Outcome{"CREATE SEQUENCE"};
   }
-  TUSK_TRY(DefineSequence(work, schema, create.name.name, create.options));
+  TUSK_TRY(DefineSequence(work, schema, create.name.name, create.options, false));
   TUSK_TRY(SetSequenceOwner(work, {schema, create.name.name}, create.options, true));
   return Outcome{"CREATE SEQUENCE"};
 }

@@ -7,6 +7,7 @@
 #include "sqlgateway/execution/warehouse/files/file_tables.h"
 #include "sqlgateway/execution/warehouse/files/foreign_tables.h"
 #include "sqlgateway/execution/warehouse/names/analysis.h"
+#include "sqlgateway/execution/warehouse/privileges/initial_privileges.h"
 #include "sqlgateway/execution/warehouse/properties/delta_properties.h"
 #include "sqlgateway/server/worker/remote/statements.h"
 #include "sqlgateway/storage/files/file_options.h"
@@ -127,10 +128,7 @@ Status DefineForeignTable(Work& work, const remote::Server& server, const dialec
   }
   TUSK_TRY(warehouse::CheckColumnNames(names));
   work.transaction.Add({warehouse::NameChange::Kind::kDefine, schema, name.name, "", "", catalog::ToJson(definition), false});
-  // Other new relations can be read by PUBLIC. With a mapping for PUBLIC, that would open the other database to everybody.
-  work.transaction.Add(warehouse::PrivilegeChange{warehouse::PrivilegeChange::Kind::kRestrict, schema, name.name, "",
-                                                  catalog::kPublicGrantee, 0, catalog::ObjectType::kDefinition});
-  return OkStatus();
+  return warehouse::SetInitialPrivileges(work, {schema, name.name});
 }
 
 Status CheckImportOptions(Work& work, dialect::Nodes definitions) {

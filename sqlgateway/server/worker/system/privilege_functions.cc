@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cctype>
 #include <map>
+#include <set>
 #include <sstream>
 #include <utility>
 
@@ -11,6 +12,7 @@
 #include "common/text/sql_quoting.h"
 #include "sqlgateway/execution/warehouse/engine_calls.h"
 #include "sqlgateway/execution/warehouse/privileges/column_grants.h"
+#include "sqlgateway/execution/warehouse/privileges/initial_privileges.h"
 #include "sqlgateway/language/dialect/system_names.h"
 #include "sqlgateway/server/worker/system/catalog_registry.h"
 #include "sqlgateway/storage/catalog/stored_privileges.h"
@@ -242,6 +244,48 @@ class PrivilegeInquiry {
   std::shared_ptr<dfs::FileSystem> other_files_;
 };
 
+// As in PostgreSQL, a row that applies in all schemas has the role's own privileges, and is missing while nothing is altered.
+void AddDefaultPrivilegeRows(SystemCatalog& system, const std::string& schema, const std::string& role,
+                             catalog::DefaultPrivileges defaults, CatalogRows* rows) {
+  using catalog::ObjectType;
+  for (const auto& [type, letter] :
+       {std::pair(ObjectType::kTable, "r"), std::pair(ObjectType::kSequence, "S"), std::pair(ObjectType::kSchema, "n")}) {
+    catalog::Grants granted = defaults.On(type);
+    if (granted == catalog::BuiltInDefaults(!schema.empty()).On(type)) continue;
+    if (schema.empty()) granted[role] = catalog::AllPrivileges(type);
+    std::vector<std::pair<std::string, catalog::Privileges>> grants(granted.begin(), granted.end());
+    std::ranges::stable_partition(grants, [](const auto& grant) { return grant.first == catalog::kPublicGrantee; });
+    rows->push_back(MakeRow(warehouse::OidOfName("defaults", role, letter + schema), system.UserOid(role), role,
+                            schema.empty() ? uint32_t{0} : system.SchemaOid(schema), std::string(letter),
+                            AclItems(role, grants)));
+  }
+}
+
+CatalogRows DefaultPrivilegeRows(SystemCatalog& system, const engine::VirtualScan& /*scan*/) {
+  const catalog::Catalog& stored = system.catalog();
+  const warehouse::Transaction& transaction = system.names().transaction();
+  const auto files = system.names().FilesToSearchWith();
+  std::vector<std::string> schemas(1);
+  for (const catalog::Schema& schema : system.Schemas()) schemas.push_back(schema.name);
+  CatalogRows rows;
+  for (const std::string& schema : schemas) {
+    const auto listed = catalog::RolesWithDefaults(*files, schema.empty() ? stored.warehouse() : stored.FolderOf(schema));
+    system.names().NoteIfReadFailure(listed.status());
+    std::set<std::string> roles;
+    if (listed.ok()) roles.insert(listed->begin(), listed->end());
+    for (const warehouse::PrivilegeChange& change : transaction.rights()) {
+      if (change.schema == schema && !change.defaults_of.empty()) roles.insert(change.defaults_of);
+    }
+    for (const std::string& role : roles) {
+      // A user who damages their own default privileges must not break pg_roles for everybody.
+      const auto defaults = warehouse::DefaultsOf(*files, stored, transaction, schema, role);
+      if (defaults.status().code() != Code::kCorruption) system.names().NoteIfReadFailure(defaults.status());
+      if (defaults.ok()) AddDefaultPrivilegeRows(system, schema, role, *defaults, &rows);
+    }
+  }
+  return rows;
+}
+
 CatalogRows ColumnGrantRows(SystemCatalog& catalog, const engine::VirtualScan& scan) {
   CatalogRows rows;
   for (const RelationPtr& table : RelationsOfScan(catalog, scan, {"relation_oid"})) {
@@ -271,6 +315,9 @@ void AddPrivilegeFunctions(CatalogRegistry& registry, SystemCatalog& catalog, wa
                     "grantee VARCHAR, privilege_type VARCHAR, is_grantable VARCHAR",
                     {"relation_name"},
                     [inquiry](SystemCatalog&, const engine::VirtualScan& scan) { return inquiry->Grants(scan); });
+  registry.AddTable("tusk_default_privileges",
+                    "oid UINTEGER, role_oid UINTEGER, role_name VARCHAR, schema_oid UINTEGER, object_type VARCHAR, acl VARCHAR[]",
+                    {}, DefaultPrivilegeRows);
   registry.AddTable("tusk_column_grants", "relation_oid UINTEGER, user_name VARCHAR, column_name VARCHAR", {"relation_oid"},
                     ColumnGrantRows);
 }

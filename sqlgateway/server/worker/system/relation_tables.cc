@@ -1,7 +1,9 @@
 // The rows behind pg_namespace, pg_class, pg_attribute, pg_attrdef and pg_sequence.
 #include <algorithm>
 
+#include "sqlgateway/execution/warehouse/engine_calls.h"
 #include "sqlgateway/execution/warehouse/sequences.h"
+#include "sqlgateway/server/worker/shown_passwords.h"
 #include "sqlgateway/server/worker/system/built_in_objects.h"
 #include "sqlgateway/server/worker/system/catalog_registry.h"
 #include "sqlgateway/server/worker/system/definition_texts.h"
@@ -65,7 +67,8 @@ std::optional<std::vector<std::string>> RelationOptionsOf(SystemCatalog& catalog
   if (relation.source.is_table())
     return catalog.IsDumping() ? std::nullopt : std::optional(std::vector{"location=" + relation.source.folder});
   if (relation.kind != 'f') return std::nullopt;
-  const catalog::Definition& files = *relation.source.definition;
+  const catalog::Definition files =
+      warehouse::OrThrow(DefinitionShownTo(catalog.state().user, catalog.catalog(), relation.source));
   std::vector<std::string> options{"location=" + files.location, "format=" + files.format};
   const auto is_nested = [](const catalog::DefinedColumn& column) {
     return column.type.starts_with("STRUCT(") || column.type.starts_with("MAP(");
