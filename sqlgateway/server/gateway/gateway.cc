@@ -171,7 +171,7 @@ struct Gateway::Impl {
   GatewayMetrics gateway_metrics;
   StatementHistory past;
 
-  std::optional<BackgroundProcess> views, subscription_process, narrowing;
+  std::optional<BackgroundProcess> views, subscription_process, narrowing, password_migration;
   std::optional<WorkerPool> login_work;
   MetastoreServer metastore{{loop, workers, [this] { return next_attachment++; }}};
   std::once_flag stopped;
