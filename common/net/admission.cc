@@ -74,9 +74,9 @@ Status CheckListeningSocket(int fd, uint32_t address, const PortRules& rules) {
   if (policy->TrustsAddress(IsLoopbackAddress(address) || address == INADDR_ANY ? kLoopbackAddress : address)) return OkStatus();
   const Status can_ask = CheckPeersCanBeFound(fd);
   if (can_ask.code() != Code::kFailedPrecondition) return can_ask;
-  return FailedPrecondition("local accounts cannot be told apart, because " + can_ask.message() +
-                            "; secure the cluster, or admit them all with 127.0.0.0/8 and this machine's address in " +
-                            std::string(kTrustedNetworksName));
+  return InvalidArgument("local accounts cannot be told apart, because " + can_ask.message() +
+                         "; secure the cluster, or admit them all with 127.0.0.0/8 and this machine's address in " +
+                         std::string(kTrustedNetworksName));
 }
 
 Status CheckPeer(int fd) {

@@ -19,7 +19,7 @@ std::shared_ptr<const AdmissionPolicy> AdmissionPolicyInUse();
 void UseHostNames(std::string names);
 std::string HostNamesInUse();
 
-// Whether a socket that has begun to listen at `address` may go on. kFailedPrecondition names the remedies.
+// Whether a socket that has begun to listen at `address` may go on. kInvalidArgument names the remedies.
 Status CheckListeningSocket(int fd, uint32_t address, const PortRules& rules);
 
 // Whether the peer of a connection that was just accepted may be served without a proof. It is for a server that answers refused

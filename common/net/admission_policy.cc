@@ -108,7 +108,7 @@ Status AdmissionPolicy::Admit(const ConnectingPeer& peer, uint32_t own_uid) cons
 
 Status AdmissionPolicy::CheckListeningAddress(uint32_t address) const {
   if (IsLoopbackAddress(address) || !networks_.empty()) return OkStatus();
-  return FailedPrecondition(
+  return InvalidArgument(
       "other machines could reach this port, which has no authentication; either secure the cluster (`tusk security init`), or "
       "list the networks whose machines may read and change everything in " +
       std::string(kTrustedNetworksName) + ", such as \"10.0.0.0/24\"");

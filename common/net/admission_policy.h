@@ -44,7 +44,7 @@ class AdmissionPolicy {
   // kPermissionDenied says how the peer can be admitted. kUnavailable: it cannot be decided just now.
   Status Admit(const ConnectingPeer& peer, uint32_t own_uid) const;
   bool TrustsAddress(uint32_t address) const;
-  // kFailedPrecondition: other machines could reach the address, and no network is trusted.
+  // kInvalidArgument: other machines could reach the address, and no network is trusted.
   Status CheckListeningAddress(uint32_t address) const;
 
  private:

@@ -26,7 +26,7 @@ std::string ToText(const sockaddr_in& address);  // "127.0.0.1:8020"
 void ApplyOptions(int fd, const SocketOptions& options, bool loopback);
 
 // A bound, listening, non-blocking descriptor that the caller owns, and its port (port 0 takes a free one). kAlreadyExists: the
-// port is in use. kFailedPrecondition: admission.h forbids the port. Each accepted connection must pass AdmitOrRefuse.
+// port is in use. kInvalidArgument: admission.h forbids the port. Each accepted connection must pass AdmitOrRefuse.
 struct ListeningSocket {
   int fd = -1;
   uint16_t port = 0;

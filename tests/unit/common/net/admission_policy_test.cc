@@ -80,6 +80,7 @@ TEST(AdmissionPolicy, ListensOutsideLoopbackOnlyWithTrustedNetworks) {
   EXPECT_TRUE(AdmissionPolicy().CheckListeningAddress(Ipv4(127, 0, 1, 251)).ok());
   for (const uint32_t address : {0U, Ipv4(10, 0, 0, 1)}) {
     const Status refused = AdmissionPolicy::Parse("ann", " , ")->CheckListeningAddress(address);
+    EXPECT_EQ(refused.code(), Code::kInvalidArgument);
     EXPECT_TRUE(Mentions(refused, kTrustedNetworksName) && Mentions(refused, "tusk security init")) << refused;
     EXPECT_TRUE(AdmissionPolicy::Parse("", "10.0.0.0/24")->CheckListeningAddress(address).ok());
   }
