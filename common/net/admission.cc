@@ -2,10 +2,10 @@
 
 #include <fcntl.h>
 #include <glog/logging.h>
+#include <poll.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include <cerrno>
 #include <mutex>
 
 #include "common/base/clock.h"
@@ -32,13 +32,6 @@ struct ProcessAdmission {
 ProcessAdmission& AdmissionOfProcess() {
   static auto* const admission = new ProcessAdmission;
   return *admission;
-}
-
-// A program that only tries whether the port is open is not worth a warning.
-bool HasLeftSilently(int fd) {
-  char byte = 0;
-  const ssize_t got = ::recv(fd, &byte, 1, MSG_PEEK | MSG_DONTWAIT);
-  return got == 0 || (got < 0 && errno != EAGAIN);
 }
 
 }  // namespace
@@ -89,6 +82,8 @@ Status CheckPeer(int fd) {
 }
 
 void LogRefusal(int fd, const Status& why) {
+  // A peer that has hung up is most often the owner's, which has tried whether the port is open, or has lost patience.
+  if (pollfd entry{fd, POLLRDHUP, 0}; ::poll(&entry, 1, 0) > 0) return;
   {
     ProcessAdmission& admission = AdmissionOfProcess();
     const TimePoint now = Clock::System().Now();
@@ -106,7 +101,6 @@ bool AdmitOrRefuse(int fd, const PortRules& rules) {
   if (rules.authenticates) return true;
   Status admitted = CheckPeer(fd);
   if (admitted.ok()) return true;
-  if (HasLeftSilently(fd)) return false;
   LogRefusal(fd, admitted);
   // Clients of all protocols connect again after a closed connection, which is what an undecided peer should do.
   if (!rules.refuse || admitted.code() == Code::kUnavailable) return false;

@@ -1,7 +1,9 @@
 #include "sqlgateway/server/gateway/gateway.h"
 
 #include <glog/logging.h>
+#include <sys/socket.h>
 
+#include <array>
 #include <boost/asio/as_tuple.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <filesystem>
@@ -33,6 +35,7 @@
 #include "sqlgateway/server/gateway/pages.h"
 #include "sqlgateway/server/gateway/refusal.h"
 #include "sqlgateway/server/gateway/session.h"
+#include "sqlgateway/server/gateway/startup_packet.h"
 #include "sqlgateway/server/gateway/workers.h"
 #include "sqlgateway/storage/remote/subscription.h"
 #include "sqlgateway/storage/subscriptions/monitor.h"
@@ -55,6 +58,15 @@ constexpr milliseconds kStopPause{10};
 
 // Or within a transaction.
 bool IsAtWork(const Activity& activity) { return activity.transaction_start != 0; }
+
+// A request to cancel proves itself by its key, as in PostgreSQL. Some drivers close at once, so that their account is unknown.
+bool AdmitsClient(int fd, const net::PortRules& rules) {
+  if (rules.authenticates || net::CheckPeer(fd).ok()) return true;
+  std::array<char, 16> bytes{};
+  const ssize_t got = ::recv(fd, bytes.data(), bytes.size(), MSG_PEEK | MSG_DONTWAIT);
+  const auto first = ReadStartupPacket({bytes.data(), static_cast<size_t>(std::max<ssize_t>(got, 0))});
+  return (first.ok() && *first && (*first)->packet.kind == StartupPacket::Kind::kCancel) || net::AdmitOrRefuse(fd, rules);
+}
 
 SqlError ShuttingDown() { return {std::string(sqlstate::kShuttingDown), "terminating connection due to administrator command"}; }
 
@@ -278,7 +290,7 @@ Task<void> Gateway::Impl::AcceptForever() {
       if (!slept.ok()) co_return;
       continue;
     }
-    if (net::AdmitOrRefuse(socket.native_handle(), port_rules)) Take(std::move(socket));
+    if (AdmitsClient(socket.native_handle(), port_rules)) Take(std::move(socket));
   }
 }
 
