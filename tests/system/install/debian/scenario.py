@@ -75,6 +75,15 @@ def stop_cluster(services: list[Service]) -> None:
         service.stop()
 
 
+def admit(debian: Debian) -> None:
+    """Only the group tusk is served, and the refusal says so."""
+    refusal = debian.run("! tusk dfs -ls / 2>&1", user="ann")
+    assert "the local account ann" in refusal and "the group tusk" in refusal, refusal
+    debian.run("adduser ann tusk")
+    wait_until(lambda: debian.run("tusk dfs -test -d / && echo served || true", user="ann"), "the new member is served")
+    assert "open to the local accounts @tusk" in debian.run("tusk doctor --patience 30000 || true", user="ann")
+
+
 def use(debian: Debian) -> None:
     """Files, a job, SQL, and the commands of Hadoop: nobody names a configuration."""
     debian.run("tusk dfs -mkdir -p /user/ann /tmp && tusk dfs -chmod 1777 /tmp && tusk dfs -chown ann:ann /user/ann", user="tusk")
@@ -170,6 +179,7 @@ def main() -> None:
     debian.say("all daemons run as their units say")
     origin = debian.run("tusk config show --origin dfs.webhdfs_requests", user="tusk")
     assert "/usr/share/tusk/profiles/development.toml:" in origin, origin
+    admit(debian)
     use(debian)
     take_rows_and_logs(debian)
     use_sorted_tables(debian)

@@ -24,7 +24,7 @@ class Service:
     def _environment(self, notify: str) -> dict[str, str]:
         environment = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "NOTIFY_SOCKET": notify}
         file = self.root / self.unit["EnvironmentFile"].lstrip("-/")
-        for line in file.read_text().splitlines():
+        for line in self.unit["Environment"], *file.read_text().splitlines():
             if line and not line.startswith("#"):
                 name, _, value = line.partition("=")
                 environment[name] = value
