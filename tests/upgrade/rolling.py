@@ -3,6 +3,7 @@ from __future__ import annotations
 
 import argparse
 import filecmp
+import json
 import random
 import subprocess
 import sys
@@ -10,7 +11,7 @@ from pathlib import Path
 
 from findings import Run
 from loads import SERVICES, FileLoad, Loads
-from testbed import MASTER_HOSTS, MASTER_ROLES, Testbed
+from testbed import MASTER_HOSTS, MASTER_ROLES, TRUST_THE_NETWORK, WORKER_HOSTS, Testbed
 
 STORED_LINES = 300_000
 
@@ -35,6 +36,14 @@ def count_words(testbed: Testbed, name: str, programs: Path, *flags: str) -> Non
     assert counts == {str(number): "1" for number in range(STORED_LINES)} | {"line": str(STORED_LINES)}
 
 
+def list_trusted_networks(testbed: Testbed, files: FileLoad, loads: Loads) -> None:
+    """The setting goes into the daemons' environment, because the release refuses it in the file."""
+    testbed.shared_variables = TRUST_THE_NETWORK
+    for role in "datanode", "tasktracker":
+        testbed.restart(f"{WORKER_HOSTS[0]}/{role}")
+    await_work("the release's daemons start with the trusted networks in their environment", files, loads)
+
+
 def upgrade_masters(testbed: Testbed, files: FileLoad, loads: Loads) -> None:
     """Each upgraded master becomes active, so that the release's standbys have to follow it."""
     for number, host in enumerate(MASTER_HOSTS, start=1):
@@ -54,13 +63,15 @@ def main() -> int:
     parser.add_argument("--bin", type=Path, default=Path("build/release/bin"))
     parser.add_argument("--seed", type=int, default=random.randrange(1 << 32))
     parser.add_argument("--loads", default="files,jobs,sql,ingest")
+    parser.add_argument("--secured", action="store_true")
     options = parser.parse_args()
     kinds = options.loads.split(",")
     print(f"seed {options.seed}", flush=True)
     today = options.bin.resolve()
     assert not filecmp.cmp(options.release_bin / "tusk", today / "tusk"), "--release-bin has today's programs"
 
-    run, testbed = Run(), Testbed(options.release_bin, options.work, MASTER_HOSTS)
+    run, testbed = Run(), Testbed(options.release_bin, options.work, MASTER_HOSTS, options.secured)
+    testbed.shared_variables = {}
     testbed.start_all(MASTER_HOSTS, sorted({name for kind in kinds for name in SERVICES.get(kind, [])}))
     stored = "".join(f"line {number}\n" for number in range(STORED_LINES))
     testbed.tusk("dfs", "-put", "-", "/stored", stdin=stored)
@@ -69,6 +80,8 @@ def main() -> int:
     files, loads = FileLoad(run, today, options.work, options.seed), Loads(run, testbed, options.seed, kinds)
     await_work("the release serves", files, loads)
 
+    if not options.secured:
+        list_trusted_networks(testbed, files, loads)
     others = [name for name in testbed.daemons if name.split("/")[0] not in MASTER_HOSTS]
     testbed.daemon_programs = today
     upgrade_masters(testbed, files, loads)
@@ -77,6 +90,8 @@ def main() -> int:
         testbed.restart(name)
     testbed.programs = today
     await_work("all daemons are upgraded", files, loads)
+    findings = json.loads(testbed.run("doctor", "--json", "--patience", "30000").stdout)["findings"]
+    assert any(one["kind"] == "open-to-networks" for one in findings) != options.secured, findings
     count_words(testbed, "counted_by_new_nodes", options.release_bin.resolve())
     count_words(testbed, "counted_in_a_wide_shuffle", options.release_bin.resolve(), "--reduces", "400", "--set", "mapreduce.split_bytes=4k")
     await_work("a job in C++ that the release has built runs on today's daemons", files, loads)

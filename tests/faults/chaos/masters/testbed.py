@@ -11,7 +11,7 @@ import time
 from pathlib import Path
 from typing import Any
 
-from hosts import Daemon, Host, make
+from hosts import NETWORK, Daemon, Host, make
 from waiting import wait_until
 
 MASTER_HOSTS = ["m1", "m2", "m3"]
@@ -19,6 +19,8 @@ WORKER_HOSTS = ["w1", "w2", "w3"]
 MASTER_ROLES = ["namenode", "jobtracker"]
 PORTS = {"namenode": 8020, "jobtracker": 8021}
 PAGES = {"namenode": 9870, "jobtracker": 50030, "datanode": 9864, "tasktracker": 50060, "sqlgateway": 5480, "ingest": 9061}
+TRUST_THE_NETWORK = {"TUSK_SECURITY_TRUSTED_NETWORKS": NETWORK}
+SQL_USERS = ["root", "ann", "bob"]
 SETTINGS = """
 [dfs]
 namenode_address = "{namenodes}"
@@ -43,7 +45,7 @@ http_address = "w2:9061"
 class Testbed:
     """Daemons are named HOST/ROLE, such as m2/namenode. Commands run from the directory `programs`, and daemons start from `daemon_programs`."""
 
-    def __init__(self, programs: Path, work: Path, masters: list[str]) -> None:
+    def __init__(self, programs: Path, work: Path, masters: list[str], secured: bool = False) -> None:
         # The first process of a PID namespace would ignore the signal, and keep the cluster running.
         signal.signal(signal.SIGTERM, signal.default_int_handler)
         subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
@@ -53,15 +55,31 @@ class Testbed:
         self.daemons: dict[str, Daemon] = {}
         # The environment variables that daemons get when they start, by host.
         self.variables: dict[str, dict[str, str]] = {}
+        # Those that all daemons get, as from /etc/default/tusk.
+        self.shared_variables = {} if secured else TRUST_THE_NETWORK
+        self.security_section = ""
         # The last moment at which all masters of a role were down.
         self.all_down_until = -math.inf
         os.environ["TUSK_CONF"] = str(work / "tusk.toml")
         self.configure(masters)
+        if secured:
+            self.secure(masters)
+
+    def secure(self, masters: list[str]) -> None:
+        """Makes the keys, and gives the SQL clients of this process their users' tokens as passwords."""
+        names = [word for host in self.hosts.values() for word in ("--host", host.name, "--host", host.address)]
+        self.security_section = self.tusk("security", "init", self.work / "security", *names)
+        self.configure(masters)
+        tokens = {user: self.tusk("security", "token", user).strip().replace(":", "\\:") for user in SQL_USERS}
+        passwords = self.work / "pgpass"
+        passwords.touch(0o600)
+        passwords.write_text("".join(f"*:*:*:{user}:{token}\n" for user, token in tokens.items()))
+        os.environ["PGPASSFILE"] = str(passwords)
 
     def configure(self, masters: list[str]) -> None:
         """Writes the one configuration file, for all processes that start from now on."""
         lists = {f"{role}s": ",".join(f"{host}:{port}" for host in masters) for role, port in PORTS.items()}
-        (self.work / "tusk.toml.new").write_text(SETTINGS.format(**lists))
+        (self.work / "tusk.toml.new").write_text(SETTINGS.format(**lists) + self.security_section)
         (self.work / "tusk.toml.new").replace(self.work / "tusk.toml")
 
     def start_all(self, masters: list[str], services: list[str]) -> None:
@@ -78,7 +96,7 @@ class Testbed:
             settings += (f"{section}.{role}_dir={self.work / host / role}",)
         if role in ("datanode", "tasktracker"):
             settings += (f"{section}.{role}_host={host}", f"dfs.node_name={host}")
-        words: list[str | Path] = ["env", *(f"{variable}={value}" for variable, value in self.variables.get(host, {}).items())]
+        words: list[str | Path] = ["env", *(f"{variable}={value}" for variable, value in (self.shared_variables | self.variables.get(host, {})).items())]
         words += [self.daemon_programs / "tusk", role, *(word for setting in settings for word in ("--set", setting))]
         self.daemons[name] = Daemon(self.hosts[host], words, self.log_file(name))
 

@@ -6,7 +6,7 @@ import time
 from pathlib import Path
 from typing import Any
 
-from hosts import Daemon, make, remove
+from hosts import NETWORK, Daemon, make, remove
 
 WORKERS = ["w1", "w2", "w3", "w4"]
 
@@ -23,6 +23,7 @@ class FiveMachines:
         self.file.write_text(
             '[dfs]\nnamenode_address = "master:8020"\nnamenode_http_address = "master:9870"\n'
             '[mapreduce]\njobtracker_address = "master:8021"\njobtracker_http_address = "master:50030"\n'
+            f'[security]\ntrusted_networks = "{NETWORK}"\n'
         )
         self.daemons: dict[str, Daemon] = {}
         self.start("master", "namenode", "dfs.namenode_dir")

@@ -6,6 +6,7 @@ import subprocess
 from pathlib import Path
 
 PREFIX = "10.77.0."
+NETWORK = f"{PREFIX}0/24"
 NOWHERE = "02:00:00:00:00:99"  # nobody's address: what is sent there vanishes
 
 

@@ -19,7 +19,7 @@ from waiting import wait_until
 
 T = TypeVar("T")
 RACKS = 4
-SETTINGS = """
+SETTINGS = f"""
 [dfs]
 namenode_address = "master:8020"
 namenode_http_address = "master:9870"
@@ -31,6 +31,8 @@ tasktracker_dead_after = "15s"
 sort_bytes = "32m"
 [sql]
 address = "master:5432"
+[security]
+trusted_networks = "{hosts.NETWORK}"
 """
 
 
