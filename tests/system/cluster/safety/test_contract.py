@@ -1,15 +1,25 @@
-"""What every service promises on a secured cluster with three masters. soak.py shows that nothing grows."""
+"""What every service promises: on a secured cluster with three masters, and about whom it serves on any other. soak.py shows that nothing grows."""
 import base64
+import contextlib
 import getpass
 import json
+import os
+import pwd
+import shutil
 import ssl
+import subprocess
+import tempfile
 import time
 import unittest
 import urllib.request
 
+import pytest
 from free_subnet import free_subnet
-from local_cluster import CommandFailed
+from local_cluster import ROOT, CommandFailed, LocalCluster, set_flags
+from ports import (CLOSED, COLLECTOR_PAGES, EXPLAINED, MESSAGE, OPEN_PAGES, OPENINGS, PAGES, REQUEST, SERVED, UNHEARD, knock, knock_silently, listening_sockets,
+                   tcp_listeners)
 from services import all_services
+from strangers import CHOSEN_PORTS, OTHER_ADDRESSES, OWN_ADDRESS, Caller, two_machines
 from waiting import poll, wait_until
 
 
@@ -92,3 +102,161 @@ class Contract(unittest.TestCase):
         self.await_refusals()
         before = {service: service.space() for service in self.services}
         self.for_each(self.services, lambda service: service.remove(), lambda service: wait_until(lambda: service.space() < before[service], "free space", 60, interval=1))
+
+
+ACCOUNTS, NETWORKS = "security.trusted_accounts", "security.trusted_networks"
+OPTIONAL_PORTS = {"hdfs.datanode_ipc_port": "9867", "metastore.port": "9083", "hbase.port": "16020"}
+needs_root = pytest.mark.skipif(os.geteuid() != 0, reason="only root can be other accounts, and make networks")
+
+
+class Site:
+    """An unsecured cluster with every service and optional port, a job and a stream of two tasks, beside another machine."""
+
+    def __init__(self, stack, settings):
+        self.other_machine = stack.enter_context(two_machines())
+        # Neither the umask nor the test's own directory may be what keeps strangers from a socket.
+        stack.callback(os.umask, os.umask(0))
+        flags = set_flags(OPTIONAL_PORTS | {"mapreduce.map_slots": "3"} | settings)
+        self.cluster = cluster = stack.enter_context(LocalCluster("--ingest", "--tablets", "--flows", "--s3", *flags, nodes=1))
+        cluster.root.chmod(0o755)
+        (cluster.scratch / "collect.toml").write_text(f'spool = "spool"\nhttp = "127.0.0.1:{COLLECTOR_PAGES}"\n[flows.app]\nfiles = "app.log"\nto = "/logs"\n')
+        cluster.tusk("dfs", "-put", "-", "/line", stdin="line\n")
+        started = cluster.scratch / "started"
+        for command in ("collect", "collect.toml"), ("job", "streaming", "-input", "/line", "-output", "/out", "-mapper", f"sh -c 'touch {started}; sleep 600'"):
+            stack.callback(stack.enter_context(cluster.spawn("tusk", *command, log=cluster.directory / f"logs/{command[0]}.log")).kill)
+        cluster.expect(ROOT / "build/release/bin/log_alerts", "/events", "/alerts", "--parallelism", "2")
+        cluster.csv_rows("SELECT 1")
+        wait_until(started.exists, "the job's task runs")
+        self.stream_page = wait_until(self.find_stream_page, "the stream has its page")
+        wait_until(lambda: len(self.task_ports()) >= 3 and set(OPENINGS) <= {port for _, port in tcp_listeners()}, "all ports are open")
+
+    def get(self, url):
+        with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(url, timeout=60) as answer:
+            return json.load(answer)
+
+    def find_stream_page(self):
+        groups = self.get(f"http://{self.cluster.subnet}.252:50030/monitoring/targets.json")
+        servers = [(host, int(port)) for group in groups for host, port in (target.split(":") for target in group["targets"])]
+        return next((server for server in servers if server[1] in CHOSEN_PORTS), None)
+
+    def task_ports(self):
+        return [server for server in tcp_listeners() if server[1] in CHOSEN_PORTS and server != self.stream_page]
+
+    def openings(self, with_unix_sockets):
+        """Each socket but the tasks' links, with each protocol that it speaks."""
+        for server in listening_sockets():
+            if isinstance(server, str):
+                yield from [(server, MESSAGE)] if with_unix_sockets else []
+            elif server not in self.task_ports():
+                assert server == self.stream_page or server[1] in OPENINGS, f"add the protocol of {server} to ports.py"
+                yield from ((server, opening) for opening in OPENINGS.get(server[1], PAGES))
+
+    def check_served(self, caller, with_unix_sockets=False):
+        outcomes = {(server, opening.name): knock(caller, server, opening) for server, opening in self.openings(with_unix_sockets)}
+        assert {what: outcome for what, outcome in outcomes.items() if outcome != SERVED} == {}
+        # The tasks accept each other only while they form their group, and the driver does so all the time.
+        wait_until(lambda: {knock_silently(caller, server, 0.3) for server in self.task_ports()} - {UNHEARD} == {SERVED}, "the driver waits for a greeting", 30)
+
+    def check_refused(self, caller):
+        """To another machine, a Unix socket does not exist."""
+        outcomes = {(server, opening): knock(caller, server, opening) for server, opening in self.openings(caller.network is None)}
+        assert {(server, opening.name): outcome for (server, opening), outcome in outcomes.items() if outcome != opening.refusal} == {}
+        assert {knock_silently(caller, server, 8) for server in self.task_ports()} <= {CLOSED, UNHEARD}
+
+    def open_to(self):
+        """What the doctor and the console say."""
+        doctor = json.loads(self.cluster.run("tusk", "doctor", "--json", "--patience", "30000").stdout)
+        for report in doctor, self.get(f"http://{self.cluster.subnet}.254:8888/api/health"):
+            yield [(finding["weight"], finding["problem"].partition("open to ")[2]) for finding in report["findings"] if finding["kind"].startswith("open-to")]
+
+
+@needs_root
+@pytest.mark.ci
+class TestByDefault:
+    @pytest.fixture(scope="class")
+    def site(self):
+        with contextlib.ExitStack() as stack:
+            yield Site(stack, {})
+
+    def test_each_socket_serves_the_owner(self, site):
+        assert len([server for server in listening_sockets() if isinstance(server, str)]) >= 3, "the supervisor's, the DataNode's and the shuffle's"
+        site.check_served(Caller(), with_unix_sockets=True)
+
+    def test_each_socket_refuses_another_account(self, site):
+        site.check_refused(Caller("nobody"))
+
+    def test_each_socket_refuses_another_machine(self, site):
+        site.check_refused(Caller(network=site.other_machine, address=OTHER_ADDRESSES[0]))
+
+    def test_health_and_metrics_are_open(self, site):
+        pages = [server for server in tcp_listeners() if OPENINGS.get(server[1]) == PAGES or server[1] == 9870]
+        for caller in Caller("nobody"), Caller(network=site.other_machine, address=OTHER_ADDRESSES[0]):
+            assert [(server, page.name) for server in pages for page in OPEN_PAGES if knock(caller, server, page) != SERVED] == []
+
+    def test_the_doctor_and_the_console_do_not_call_it_open(self, site):
+        assert list(site.open_to()) == [[], []]
+
+
+@needs_root
+class TestWithTrustedCallers:
+    @pytest.fixture(scope="class")
+    def site(self):
+        with contextlib.ExitStack() as stack:
+            yield Site(stack, {ACCOUNTS: "daemon, @nogroup", NETWORKS: f"{OTHER_ADDRESSES[0]}/32"})
+
+    @pytest.mark.parametrize("account", ["daemon", "nobody"])
+    def test_each_port_serves_a_listed_account_and_a_member_of_a_listed_group(self, site, account):
+        site.check_served(Caller(account))
+
+    def test_each_port_serves_a_listed_network(self, site):
+        site.check_served(Caller(network=site.other_machine, address=OTHER_ADDRESSES[0]))
+
+    def test_each_socket_still_refuses_the_others(self, site):
+        site.check_refused(Caller("bin"))
+        site.check_refused(Caller(network=site.other_machine, address=OTHER_ADDRESSES[1]))
+
+    def test_the_doctor_and_the_console_say_to_whom_it_is_open(self, site):
+        assert list(site.open_to()) == [[("advice", "the local accounts daemon, @nogroup"), ("advice", f"everybody in {OTHER_ADDRESSES[0]}/32")]] * 2
+
+
+@needs_root
+class TestStarting:
+    @pytest.fixture
+    def other_machine(self):
+        with two_machines() as network:
+            yield network
+
+    @pytest.mark.ci
+    def test_the_launcher_shows_a_refusal_with_both_remedies(self, other_machine):
+        with pytest.raises(CommandFailed, match=f"(?s)jobtracker.*tusk security init.*{NETWORKS}"), \
+                LocalCluster("--set", "mapreduce.jobtracker_http_address=0.0.0.0:50030", nodes=1):
+            pass
+
+    @pytest.mark.parametrize(("role", "setting"), [
+        ("namenode", "dfs.namenode_address"), ("namenode", "dfs.namenode_http_address"), ("jobtracker", "mapreduce.jobtracker_address"),
+        ("datanode", "dfs.datanode_host"), ("tasktracker", "mapreduce.tasktracker_host"), ("coordinator", "coordination.client_address"),
+        ("coordinator", "coordination.address"), ("sqlgateway", "sql.address"), ("ingest", "ingest.address"), ("s3gateway", "s3gateway.address"),
+        ("scheduler", "scheduler.address"), ("console", "console.address")])
+    def test_no_daemon_serves_the_network_unasked(self, other_machine, programs, tmp_path, role, setting):
+        directories = ("dfs.namenode_dir", "dfs.datanode_dir", "mapreduce.jobtracker_dir", "mapreduce.tasktracker_dir", "coordination.dir", "scheduler.dir")
+        settings = {name: str(tmp_path / name) for name in directories} | {setting: OWN_ADDRESS + ("" if setting.endswith("host") else ":7000")}
+        done = subprocess.run([programs / "tusk", role, *set_flags(settings)], capture_output=True, text=True, timeout=60, check=False)
+        # The units tell systemd not to restart a daemon after this code.
+        assert done.returncode == 2, done.stderr
+        assert "tusk security init" in done.stderr and NETWORKS in done.stderr
+
+    @pytest.mark.ci
+    def test_a_daemon_on_the_network_serves_its_own_account_and_the_listed_callers(self, other_machine, programs):
+        """Its account is not root, whom every daemon serves."""
+        owner, server = pwd.getpwnam("sys"), (OWN_ADDRESS, 8020)
+        with contextlib.ExitStack() as stack:
+            home = stack.enter_context(tempfile.TemporaryDirectory(prefix="tusk-test-"))
+            os.chown(home, owner.pw_uid, owner.pw_gid)
+            settings = {"dfs.namenode_address": f"{OWN_ADDRESS}:8020", "dfs.namenode_dir": f"{home}/namenode", "dfs.namenode_log_segment": "1m",
+                        ACCOUNTS: "daemon,@nogroup", NETWORKS: OTHER_ADDRESSES[0]}
+            command = [shutil.copy(programs / "tusk", home), "namenode", *set_flags(settings)]
+            stack.callback(stack.enter_context(subprocess.Popen(command, cwd=home, user=owner.pw_uid, group=owner.pw_gid, extra_groups=[])).kill)
+            wait_until(lambda: server in tcp_listeners(), "the NameNode listens")
+            local = {account: knock(Caller(account), server, REQUEST) for account in ("sys", "root", "daemon", "nobody", "bin")}
+            assert local == {"sys": SERVED, "root": SERVED, "daemon": SERVED, "nobody": SERVED, "bin": EXPLAINED}
+            assert [knock(Caller(network=other_machine, address=address), server, REQUEST) for address in OTHER_ADDRESSES] == [SERVED, EXPLAINED]
