@@ -6,9 +6,10 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include <mutex>
+#include <atomic>
 
 #include "common/base/clock.h"
+#include "common/base/published.h"
 #include "common/base/try.h"
 #include "common/net/local_accounts.h"
 #include "common/net/peer_account.h"
@@ -21,50 +22,40 @@ namespace {
 
 constexpr std::chrono::seconds kRefusalLogInterval{10};
 
-struct ProcessAdmission {
-  std::mutex mutex;
-  std::shared_ptr<const AdmissionPolicy> policy = std::make_shared<const AdmissionPolicy>();
-  std::string host_names;
-  TimePoint next_log = TimePoint::min();
-};
-
-// It is never destroyed, because servers may outlive static objects.
-ProcessAdmission& AdmissionOfProcess() {
-  static auto* const admission = new ProcessAdmission;
-  return *admission;
-}
+Published<AdmissionPolicy> admission_policy;
+Published<std::string> host_names_of_pages;
+std::atomic<TimePoint> next_refusal_log = TimePoint::min();
 
 }  // namespace
 
 PortRules OwnProtocolRules(RefusalWriter refuse) { return {WireSecurity::InUse() != nullptr, std::move(refuse)}; }
 
 void UseAdmissionPolicy(AdmissionPolicy policy) {
-  const std::lock_guard lock(AdmissionOfProcess().mutex);
-  AdmissionOfProcess().policy = std::make_shared<const AdmissionPolicy>(std::move(policy));
+  if (policy != AdmissionPolicyInUse()) admission_policy.Set(std::move(policy));
 }
 
-std::shared_ptr<const AdmissionPolicy> AdmissionPolicyInUse() {
-  const std::lock_guard lock(AdmissionOfProcess().mutex);
-  return AdmissionOfProcess().policy;
+const AdmissionPolicy& AdmissionPolicyInUse() {
+  static const auto* const closed = new AdmissionPolicy;
+  const AdmissionPolicy* const policy = admission_policy.Get();
+  return policy != nullptr ? *policy : *closed;
 }
 
 void UseHostNames(std::string names) {
-  const std::lock_guard lock(AdmissionOfProcess().mutex);
-  AdmissionOfProcess().host_names = std::move(names);
+  if (names != HostNamesInUse()) host_names_of_pages.Set(std::move(names));
 }
 
 std::string HostNamesInUse() {
-  const std::lock_guard lock(AdmissionOfProcess().mutex);
-  return AdmissionOfProcess().host_names;
+  const std::string* const names = host_names_of_pages.Get();
+  return names != nullptr ? *names : "";
 }
 
 Status CheckListeningSocket(int fd, uint32_t address, const PortRules& rules) {
   // A secured cluster works without its few ports that have no authentication. They stay closed to strangers.
   if (rules.authenticates || WireSecurity::InUse() != nullptr) return OkStatus();
-  const auto policy = AdmissionPolicyInUse();
-  TUSK_TRY(policy->CheckListeningAddress(address));
+  const AdmissionPolicy& policy = AdmissionPolicyInUse();
+  TUSK_TRY(policy.CheckListeningAddress(address));
   // Local clients come from 127.0.0.1, or else from the address that they connect to.
-  if (policy->TrustsAddress(IsLoopbackAddress(address) || address == INADDR_ANY ? kLoopbackAddress : address)) return OkStatus();
+  if (policy.TrustsAddress(IsLoopbackAddress(address) || address == INADDR_ANY ? kLoopbackAddress : address)) return OkStatus();
   const Status can_ask = CheckPeersCanBeFound(fd);
   if (can_ask.code() != Code::kFailedPrecondition) return can_ask;
   return InvalidArgument("local accounts cannot be told apart, because " + can_ask.message() +
@@ -78,19 +69,15 @@ Status CheckPeer(int fd) {
   if (::getpeername(fd, reinterpret_cast<sockaddr*>(&peer), &length) != 0) return Unavailable("the peer has gone");
   if (peer.sin_family != AF_INET && peer.sin_family != AF_UNIX) return {Code::kPermissionDenied, "only IPv4 is served"};
   const uint32_t address = peer.sin_family == AF_UNIX ? kLoopbackAddress : ntohl(peer.sin_addr.s_addr);
-  return AdmissionPolicyInUse()->Admit({address, [fd] { return FindPeerUid(fd); }, FindLocalAccount}, ::geteuid());
+  return AdmissionPolicyInUse().Admit({address, [fd] { return FindPeerUid(fd); }, FindLocalAccount}, ::geteuid());
 }
 
 void LogRefusal(int fd, const Status& why) {
   // A peer that has hung up is most often the owner's, which has tried whether the port is open, or has lost patience.
   if (pollfd entry{fd, POLLRDHUP, 0}; ::poll(&entry, 1, 0) > 0) return;
-  {
-    ProcessAdmission& admission = AdmissionOfProcess();
-    const TimePoint now = Clock::System().Now();
-    const std::lock_guard lock(admission.mutex);
-    if (now < admission.next_log) return;
-    admission.next_log = now + kRefusalLogInterval;
-  }
+  const TimePoint now = Clock::System().Now();
+  if (now < next_refusal_log.load()) return;
+  next_refusal_log = now + kRefusalLogInterval;
   sockaddr_in own{};
   socklen_t length = sizeof(own);
   const bool is_tcp = ::getsockname(fd, reinterpret_cast<sockaddr*>(&own), &length) == 0 && own.sin_family == AF_INET;

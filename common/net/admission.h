@@ -5,7 +5,7 @@
 // Thread: any.
 #pragma once
 
-#include <memory>
+#include <string>
 
 #include "common/net/admission_policy.h"
 #include "common/net/port_rules.h"
@@ -14,7 +14,7 @@ namespace tusk::net {
 
 // Whoever reads the configuration calls this (common/security/use_security.h).
 void UseAdmissionPolicy(AdmissionPolicy policy);
-std::shared_ptr<const AdmissionPolicy> AdmissionPolicyInUse();
+const AdmissionPolicy& AdmissionPolicyInUse();
 // The same for the further names by which browsers may reach all of this process's pages (common/http/origin.h).
 void UseHostNames(std::string names);
 std::string HostNamesInUse();

@@ -46,10 +46,12 @@ class AdmissionPolicy {
   bool TrustsAddress(uint32_t address) const;
   // kInvalidArgument: other machines could reach the address, and no network is trusted.
   Status CheckListeningAddress(uint32_t address) const;
+  bool operator==(const AdmissionPolicy&) const = default;
 
  private:
   struct Network {
     uint32_t first = 0, mask = 0;
+    bool operator==(const Network&) const = default;
   };
   static Result<Network> ParseNetwork(std::string_view text);
   bool Lists(const std::string& entry) const;

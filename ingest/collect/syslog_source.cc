@@ -41,7 +41,7 @@ class SyslogSource final : public Source {
       const std::string what = "cannot listen for syslog at " + local.ToString();
       const std::optional<uint32_t> own = AsIpv4(address.address());
       if (!own) return InvalidArgument(what + ": it is an address of IPv6; use one of IPv4");
-      if (!policy_->CheckListeningAddress(*own).ok()) {
+      if (!policy_.CheckListeningAddress(*own).ok()) {
         return FailedPrecondition(what + ": syslog has no authentication; list the senders' networks in " +
                                   std::string(net::kTrustedNetworksName) + ", or listen at 127.0.0.1");
       }
@@ -70,7 +70,7 @@ class SyslogSource final : public Source {
   // As with /dev/log, every local account may send: a sender learns nothing, and its socket is often gone when its message is read.
   bool AdmitsSender(const ip::address& sender) {
     const std::optional<uint32_t> address = AsIpv4(sender);
-    if (address && (net::IsLoopbackAddress(*address) || policy_->TrustsAddress(*address))) return true;
+    if (address && (net::IsLoopbackAddress(*address) || policy_.TrustsAddress(*address))) return true;
     warn_(Status(Code::kPermissionDenied, "syslog messages from outside " + std::string(net::kTrustedNetworksName) +
                                               " are dropped; add the sender's network to that setting"));
     return false;
@@ -134,7 +134,7 @@ class SyslogSource final : public Source {
   const std::vector<std::string> columns_;
   const bool once_;
   const WarningHandler warn_;
-  const std::shared_ptr<const net::AdmissionPolicy> policy_ = net::AdmissionPolicyInUse();
+  const net::AdmissionPolicy& policy_ = net::AdmissionPolicyInUse();
   std::vector<char> datagram_ = std::vector<char>(kDatagramBytes);
   size_t senders_ = 0;
   Batch* batch_ = nullptr;

@@ -7,7 +7,7 @@ if(NOT TUSK_SANITIZE AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
     kernel/network.cc kernel/pthread_calls.cc kernel/scheduler.cc kernel/simulated_time.cc kernel/socket_calls.cc kernel/time_calls.cc)
   add_library(tusk_simulation_kernel OBJECT ${kernel})
   tusk_apply_common(tusk_simulation_kernel)
-  target_link_libraries(tusk_simulation_kernel PUBLIC tusk::common_storage tusk::tests_leveldb_disk_env)
+  target_link_libraries(tusk_simulation_kernel PUBLIC tusk::common_net tusk::common_storage tusk::tests_leveldb_disk_env)
 
   # tusk_simulated(NAME SOURCES ... DEPS ...): a program whose threads, clock, network and disks are simulated.
   function(tusk_simulated name)

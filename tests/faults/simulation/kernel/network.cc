@@ -4,12 +4,20 @@
 #include <cerrno>
 #include <cstring>
 
+#include "common/net/admission.h"
+
 namespace tusk::sim {
 namespace {
 
 constexpr size_t kBufferBytes = 192 << 10;  // of one direction: under way and not read yet
 constexpr Nanos kRetransmit = 200 * kMilli;
 constexpr Nanos kGiveUp = 30 * kSecond;  // of a connect or of a connection whose peer does not answer
+
+// All simulated machines are in this network, and their daemons are not secured.
+[[maybe_unused]] const bool kTrustsSimulatedNetwork = [] {
+  net::UseAdmissionPolicy(net::AdmissionPolicy::Parse("", "10.0.0.0/24").value());
+  return true;
+}();
 
 }  // namespace
 
