@@ -2,12 +2,14 @@
 
 #include <dlfcn.h>
 
+#include <algorithm>
+
 namespace tusk::pq {
 namespace {
 
 // A part of libpq's stable interface. Declaring it here keeps libpq's headers out of the build.
 struct Libpq {
-  static constexpr int kConnectionOk = 0, kBadResponse = 5, kFatalError = 7;
+  static constexpr int kConnectionOk = 0, kCopyIn = 4, kBadResponse = 5, kFatalError = 7;
 
   void* (*conninfo_parse)(const char* connection, char** error) = nullptr;
   void (*conninfo_free)(void* options) = nullptr;
@@ -26,6 +28,9 @@ struct Libpq {
   int (*is_null)(const pg_result* result, int row, int field) = nullptr;
   char* (*value)(const pg_result* result, int row, int field) = nullptr;
   void (*clear)(pg_result* result) = nullptr;
+  int (*put_copy_data)(pg_conn* connection, const char* bytes, int count) = nullptr;
+  int (*put_copy_end)(pg_conn* connection, const char* error) = nullptr;
+  pg_result* (*get_result)(pg_conn* connection) = nullptr;
 };
 
 std::optional<Libpq> LoadLibpq() {
@@ -42,7 +47,9 @@ std::optional<Libpq> LoadLibpq() {
                        find("PQexecParams", &api.exec_params) && find("PQresultStatus", &api.result_status) &&
                        find("PQresultErrorMessage", &api.result_message) && find("PQresultErrorField", &api.error_field) &&
                        find("PQntuples", &api.rows) && find("PQnfields", &api.fields) && find("PQgetisnull", &api.is_null) &&
-                       find("PQgetvalue", &api.value) && find("PQclear", &api.clear);
+                       find("PQgetvalue", &api.value) && find("PQclear", &api.clear) &&
+                       find("PQputCopyData", &api.put_copy_data) && find("PQputCopyEnd", &api.put_copy_end) &&
+                       find("PQgetResult", &api.get_result);
   return has_all ? std::optional(api) : std::nullopt;
 }
 
@@ -115,6 +122,30 @@ ResultPointer Execute(pg_conn* connection, const std::string& sql, const std::ve
   for (const Value& parameter : parameters) values.push_back(parameter ? parameter->c_str() : nullptr);
   return ResultPointer(
       api.exec_params(connection, sql.c_str(), static_cast<int>(values.size()), nullptr, values.data(), nullptr, nullptr, 0));
+}
+
+Result<ResultPointer> CopyIn(pg_conn* connection, const std::string& sql, const std::function<Result<std::string>()>& next) {
+  constexpr size_t kMessageBytes = 1 << 20;
+  const Libpq& api = *LoadedLibpq();
+  ResultPointer result(api.exec(connection, sql.c_str()));
+  if (api.result_status(result.get()) != Libpq::kCopyIn) return result;
+  Status read;
+  for (bool is_open = true; is_open;) {
+    const Result<std::string> bytes = next();
+    read = bytes.status();
+    if (!bytes.ok() || bytes->empty()) break;
+    for (size_t at = 0; is_open && at < bytes->size(); at += kMessageBytes)
+      is_open =
+          api.put_copy_data(connection, bytes->data() + at, static_cast<int>(std::min(kMessageBytes, bytes->size() - at))) == 1;
+    if (!is_open) read = Unavailable("cannot send the data of COPY: " + ErrorMessage(connection));
+  }
+  api.put_copy_end(connection, read.ok() ? nullptr : "the client cannot send all data");
+  result.reset(api.get_result(connection));
+  // A connection that has broken would stay in the COPY for ever.
+  if (api.result_status(result.get()) == Libpq::kCopyIn) return Unavailable("cannot end COPY: " + ErrorMessage(connection));
+  while (const ResultPointer further{api.get_result(connection)}) continue;
+  if (!read.ok()) return read;
+  return result;
 }
 
 bool HasFailed(const pg_result* result) {

@@ -7,6 +7,7 @@
 // Thread: one at a time for each connection; blocks.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -54,6 +55,8 @@ using Value = std::optional<std::string>;
 // Without parameters, `sql` may have several statements, and the last result is returned. A parameter must not contain a NUL.
 // The result is null if nothing could be sent, which the functions below treat as a failure.
 ResultPointer Execute(pg_conn* connection, const std::string& sql, const std::vector<Value>& parameters = {});
+// Runs COPY ... FROM STDIN. `next` returns the next bytes, and none at the end. Its error aborts the COPY, and is returned.
+Result<ResultPointer> CopyIn(pg_conn* connection, const std::string& sql, const std::function<Result<std::string>()>& next);
 bool HasFailed(const pg_result* result);
 std::vector<std::vector<Value>> RowsOf(const pg_result* result);
 

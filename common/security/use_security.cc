@@ -23,6 +23,20 @@ namespace {
 constexpr size_t kMaxBytes = 1024;
 constexpr mode_t kOfOthers = 077;
 
+std::string& TokenFileInUse() {
+  static std::string file;
+  return file;
+}
+
+Result<std::string> StoredOrNewToken(const std::string& user, const std::string& file) {
+  constexpr int64_t kHour = 3600;
+  if (!file.empty()) return ReadSecretFile(kTokenFile, file);
+  const net::WireSecurity* const security = net::WireSecurity::InUse();
+  if (security == nullptr || !security->secret()) return std::string();
+  const net::Identity identity{user, net::SecondsNow() + kHour};
+  return net::ToText(net::Token{identity, net::KeyOf(*security->secret(), identity)});
+}
+
 Result<net::WireSecurity::Credentials> ReadCredentials(const config::Config& config) {
   net::WireSecurity::Credentials credentials;
   const std::string token = config.Get(kTokenFile), secret = config.Get(kSecretFile);
@@ -107,6 +121,7 @@ Status Use(const config::Config& config) {
   net::UseAdmissionPolicy(std::move(policy));
   net::UseHostNames(config.Get(kHostNames));
   TUSK_ASSIGN(const auto credentials, ReadCredentials(config));
+  TokenFileInUse() = config.Get(kTokenFile);
   if (!credentials.token && !credentials.secret && credentials.authorities.empty()) return OkStatus();
   if (!credentials.token && !credentials.secret && credentials.certificate.empty())
     return InvalidArgument(
@@ -144,13 +159,9 @@ Result<std::string> JobToken(const std::string& job, const std::string& user) {
 }
 
 Result<std::string> TokenFor(const std::string& user, const config::Config& config) {
-  constexpr int64_t kHour = 3600;
-  if (const std::string file = config.Get(kTokenFile); !file.empty()) return ReadSecretFile(kTokenFile, file);
-  const net::WireSecurity* const security = net::WireSecurity::InUse();
-  if (security == nullptr || !security->secret()) return std::string();
-  const net::Identity identity{user, net::SecondsNow() + kHour};
-  return net::ToText(net::Token{identity, net::KeyOf(*security->secret(), identity)});
+  return StoredOrNewToken(user, config.Get(kTokenFile));
 }
+Result<std::string> TokenFor(const std::string& user) { return StoredOrNewToken(user, TokenFileInUse()); }
 
 Status WriteSecretFile(const std::string& path, const std::string& text) {
   const std::string written = path + ".tmp";

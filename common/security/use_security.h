@@ -26,6 +26,9 @@ Result<std::string> JobToken(const std::string& job, const std::string& user);
 // secret. Empty: connections are plain, or there are certificates alone.
 Result<std::string> TokenFor(const std::string& user, const config::Config& config);
 
+// The same with the settings that were last given to Use, for code that has no others.
+Result<std::string> TokenFor(const std::string& user);
+
 // The one line of a file that only its owner may read. kPermissionDenied: this user is not; kInvalidArgument: others may, too.
 Result<std::string> ReadSecretFile(const config::SettingInfo& setting, const std::string& path);
 // Makes such a file. Durability: none.

@@ -50,7 +50,8 @@ Tables::~Tables() {
 Result<std::shared_ptr<OpenTable>> Tables::Find(const std::string& user, const TablePath& path) {
   TUSK_ASSIGN(const auto files, users_.Find(user));
   TUSK_ASSIGN(catalog::Relation table, FindTable(files, config_.Get(kWarehouse), path));
-  TUSK_TRY(warehouse::CheckMayInsert(*files, user, table.folder)
+  const auto files_of = [this](const std::string& owner) { return users_.Find(owner); };
+  TUSK_TRY(warehouse::CheckMayInsert(*files, user, files_of, config_.Get(kWarehouse), table)
                .WithContext(user + " cannot insert into " + table.schema + "." + table.name));
   if (table.definition) {
     TUSK_ASSIGN(const dfs::FileStatus folder, files->Stat(table.folder));

@@ -4,11 +4,14 @@
 
 #include <cstdio>
 #include <optional>
+#include <span>
 
 #include "common/base/random.h"
 #include "common/base/try.h"
+#include "dfs/protocol/path.h"
 #include "mapreduce/protocol/settings.h"
 #include "sqlgateway/api/field_fit.h"
+#include "sqlgateway/api/gateway_loader.h"
 #include "sqlgateway/api/table_plan.h"
 #include "sqlgateway/api/table_writer.h"
 #include "sqlgateway/execution/warehouse/warehouse.h"
@@ -32,8 +35,47 @@ Result<std::unique_ptr<warehouse::Warehouse>> OpenWarehouse(dfs::FileSystem& fs,
                                     Argument(context, table_argument::kWarehouse), context.task().directory + "/sql");
 }
 
+std::string UserOfFiles(const dfs::FileSystem& files) { return std::string(dfs::PathName(files.HomeDirectory())); }
+
+// The lines of CSV of one attempt of a grantee's job, on their way into a file.
+class StagedRows final : public mr::RecordSink {
+ public:
+  StagedRows(dfs::FileSystem& files, std::string path) : files_(files), path_(std::move(path)) {}
+  Status Drain(std::span<const char> staged, uint64_t) override {
+    if (staged.empty()) return OkStatus();
+    if (!out_) {
+      TUSK_ASSIGN(out_, files_.Create(path_, {.mode = dfs::NewMode{0600, 0600}}));
+    }
+    return out_->Write(std::as_bytes(staged));
+  }
+  bool empty() const { return out_ == nullptr; }
+  Status Close() { return out_->Close(); }
+
+ private:
+  dfs::FileSystem& files_;
+  const std::string path_;
+  std::unique_ptr<dfs::OutputStream> out_;
+};
+
+// Gets the names of the staged files, and has the gateway add their rows.
+Status LoadStagedRows(mr::ReduceRun& run, const std::vector<std::string>& columns) {
+  const warehouse::LoadedTable table{
+      {Argument(run.context, table_argument::kSchema), Argument(run.context, table_argument::kName)}, columns};
+  const std::string staging = Argument(run.context, table_argument::kStaging), shown = table.name.schema + "." + table.name.name;
+  std::vector<std::string> paths;
+  while (run.groups.NextGroup()) paths.push_back(staging + "/" + std::string(run.groups.key()));
+  TUSK_TRY(run.groups.status());
+  LineOut out(run.emitter);
+  if (paths.empty()) return out(shown + " is as it was: the job has no rows"), OkStatus();
+  GatewayLoader gateway(Argument(run.context, table_argument::kGateway), UserOfFiles(run.fs));
+  TUSK_TRY(ToPlainStatus(gateway.LoadFilesOnce(run.fs, table, paths, staging + "/committed", [&run] { run.progress.Beat(); })));
+  out(shown + " has the rows of the job");
+  return run.emitter.status();
+}
+
 // Gets the lines about all data files, and commits them.
-Status CommitFiles(mr::ReduceRun& run) {
+Status CommitFiles(mr::ReduceRun& run, const std::vector<std::string>& columns) {
+  if (!Argument(run.context, table_argument::kGateway).empty()) return LoadStagedRows(run, columns);
   TUSK_ASSIGN(const auto warehouse, OpenWarehouse(run.fs, run.context));
   TUSK_ASSIGN(const int64_t version, run.context.GetInteger(table_argument::kVersion, -1));
   const dialect::Name name{Argument(run.context, table_argument::kSchema), Argument(run.context, table_argument::kName)};
@@ -67,6 +109,8 @@ Status CommitFiles(mr::ReduceRun& run) {
 // The stage behind the one that writes.
 class CommitProgram final : public mr::JobProgram {
  public:
+  explicit CommitProgram(std::vector<std::string> columns) : columns_(std::move(columns)) {}
+
   mr::ProgramTraits traits() const override {
     mr::ProgramTraits traits;
     traits.inputs = {mr::InputTraits{.lines = true}};
@@ -81,7 +125,10 @@ class CommitProgram final : public mr::JobProgram {
     run.counts.records += lines.records();
     return lines.status();
   }
-  Status RunReduce(mr::ReduceRun& run) const override { return CommitFiles(run); }
+  Status RunReduce(mr::ReduceRun& run) const override { return CommitFiles(run, columns_); }
+
+ private:
+  const std::vector<std::string> columns_;
 };
 
 // The job's own program, whose rows go into the table instead of a file.
@@ -110,7 +157,7 @@ class WriteProgram final : public mr::JobProgram {
     });
   }
   Status RunReduce(mr::ReduceRun& run) const override {
-    if (job_.traits().map_only) return CommitFiles(run);
+    if (job_.traits().map_only) return CommitFiles(run, columns_);
     return Write(run.fs, run.context, run.emitter, [&](mr::Emitter& rows) {
       mr::ReduceRun inner{run.fs, run.groups, run.context, rows, run.progress};
       return job_.RunReduce(inner);
@@ -121,6 +168,7 @@ class WriteProgram final : public mr::JobProgram {
  private:
   template <class Job>
   Status Write(dfs::FileSystem& fs, const mr::Context& context, mr::Emitter& to, const Job& job) const {
+    if (!Argument(context, table_argument::kGateway).empty()) return Stage(fs, context, to, job);
     TUSK_ASSIGN(const auto warehouse, OpenWarehouse(fs, context));
     TableWriter writer(*warehouse, {Argument(context, table_argument::kSchema), Argument(context, table_argument::kName)},
                        columns_, std::to_string(SecureRandom64()) + "-" + context.task().attempt);
@@ -137,6 +185,20 @@ class WriteProgram final : public mr::JobProgram {
     return to.status();
   }
 
+  template <class Job>
+  static Status Stage(dfs::FileSystem& fs, const mr::Context& context, mr::Emitter& to, const Job& job) {
+    const std::string name = std::to_string(SecureRandom64()) + "-" + context.task().attempt + ".csv";
+    StagedRows staged(fs, Argument(context, table_argument::kStaging) + "/" + name);
+    mr::Emitter rows(mr::Framing::kText, kRowBufferBytes, staged);
+    TUSK_TRY(job(rows));
+    TUSK_TRY(rows.Flush());
+    if (staged.empty()) return OkStatus();
+    TUSK_TRY(staged.Close());
+    LineOut out(to);
+    out(std::string_view(name));
+    return to.status();
+  }
+
   const mr::JobProgram& job_;
   const std::vector<std::string> columns_;
 };
@@ -148,6 +210,12 @@ std::string InputName(const mr::UsageText& usage, size_t inputs, size_t input) {
     if (positional.name != "OUT" && input-- == 0) return positional.name;
   }
   return "";
+}
+
+std::vector<std::string> NamesOfFields(const std::vector<RowField>& fields) {
+  std::vector<std::string> names;
+  for (const RowField& field : fields) names.push_back(field.name);
+  return names;
 }
 
 Status Prepare(const TableShapes& shapes, const mr::UsageText& usage, mr::Preparation& job) {
@@ -164,12 +232,24 @@ Status Prepare(const TableShapes& shapes, const mr::UsageText& usage, mr::Prepar
   const std::string& name = job.values["OUT"];
   TUSK_ASSIGN(const warehouse::TableName parsed, warehouse::ParseTableName(name));
   if (parsed.version >= 0) return InvalidArgument("rows go to the newest version of a table; write " + parsed.name.name);
+  const Result<catalog::Relation> relation = warehouse->Resolve(parsed.name);
+  TUSK_TRY(ToPlainStatus(relation.status()));
+  const auto set = [&job](std::string_view argument, std::string value) { job.values[std::string(argument)] = std::move(value); };
+  set(table_argument::kSchema, relation->schema);
+  set(table_argument::kName, relation->name);
+  constexpr uint8_t kWrite = 2;
+  if (job.fs->CheckAccess(relation->folder, kWrite).code() == Code::kPermissionDenied) {
+    GatewayLoader gateway(job.config.Get(kGatewayAddress), warehouse->user());
+    TUSK_TRY(ToPlainStatus(gateway.Check({{relation->schema, relation->name}, NamesOfFields(shapes.output)})));
+    set(table_argument::kGateway, job.config.Get(kGatewayAddress));
+    set(table_argument::kStaging, job.folder + "/rows");
+    // Without SELECT, a value that does not fit its column is found when the rows are loaded.
+    const auto snapshot = warehouse->catalog().Snapshot(relation->folder);
+    return snapshot.ok() ? CheckWritable(name, (*snapshot)->metadata, shapes.output) : OkStatus();
+  }
   TUSK_ASSIGN(const warehouse::Target table, warehouse->OpenTable(parsed));
   TUSK_TRY(CheckWritable(name, table.snapshot->metadata, shapes.output));
-  const auto set = [&job](std::string_view argument, std::string value) { job.values[std::string(argument)] = std::move(value); };
   set(table_argument::kWarehouse, warehouse_path);
-  set(table_argument::kSchema, table.relation.schema);
-  set(table_argument::kName, table.relation.name);
   set(table_argument::kVersion, std::to_string(table.snapshot->version));
   set(table_argument::kCommit, std::to_string(SecureRandom64()));
   return OkStatus();
@@ -185,13 +265,11 @@ Result<int> TellCommit(dfs::FileSystem& fs, const std::string& output) {
 }  // namespace
 
 int RunTableMain(mr::MainParts parts, TableShapes shapes, int argc, char** argv) {
-  static const CommitProgram commit;
+  const CommitProgram commit(NamesOfFields(shapes.output));
   std::optional<WriteProgram> write;
   if (!shapes.output.empty()) {
-    std::vector<std::string> columns;
-    for (const RowField& field : shapes.output) columns.push_back(field.name);
     const mr::JobProgram* const job = parts.stages.back();
-    parts.stages.back() = &write.emplace(*job, std::move(columns));
+    parts.stages.back() = &write.emplace(*job, NamesOfFields(shapes.output));
     if (!job->traits().map_only) parts.stages.push_back(&commit);
     parts.output_is_path = false;
     if (parts.usage.finish == nullptr) parts.usage.finish = TellCommit;

@@ -18,7 +18,9 @@ namespace tusk::sql {
 namespace table_argument {
 inline constexpr std::string_view kWarehouse = "tusk.table.warehouse", kSchema = "tusk.table.schema", kName = "tusk.table.name",
                                   kVersion = "tusk.table.version", kCommit = "tusk.table.commit";
-}
+// A grantee's job has these instead of the version and the commit: sql.address, and the directory in which its rows wait.
+inline constexpr std::string_view kGateway = "tusk.table.gateway", kStaging = "tusk.table.staging";
+}  // namespace table_argument
 
 // A file of a table, or rows of it that lie together.
 struct TablePiece {

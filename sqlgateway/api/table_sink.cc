@@ -7,18 +7,25 @@
 #include <memory>
 #include <span>
 
+#include "common/base/random.h"
 #include "common/base/try.h"
 #include "sqlgateway/api/field_fit.h"
-#include "sqlgateway/api/table_loader.h"
+#include "sqlgateway/api/gateway_loader.h"
 #include "sqlgateway/api/table_stream.h"
 #include "sqlgateway/execution/warehouse/files/data_files.h"
+#include "sqlgateway/execution/warehouse/warehouse.h"
 
 namespace tusk::sql {
 namespace {
 
+using warehouse::LoadedTable;
+using warehouse::LoadMode;
+
 // Each commit makes a version and a file, so batches are gathered. The driver settles its sinks at least once a second.
 constexpr size_t kMaxGatheredBytes = 32 << 20;
 constexpr int kMaxLoadAttempts = 20;
+// An option with this prefix is no part of the name by which a stream recognizes its sink.
+constexpr const char* kGatewayOption = "property.gateway";
 
 void PutNames(const std::string& prefix, const std::vector<std::string>& names, stream::OutputSpec* spec) {
   for (size_t i = 0; i < names.size(); ++i) spec->options[prefix + std::to_string(i)] = names[i];
@@ -43,6 +50,8 @@ bool IsErrorOfARow(const Status& status) {
   return code.starts_with("22") || code.starts_with("23");
 }
 
+bool LacksFileAccess(const Status& status) { return !status.ok() && FromStatus(status).code == sqlstate::kNoPermission; }
+
 // An error in the data, in a constraint or in a name will come again, so it stops the stream.
 Status SinkError(const Status& status, const std::string& table) {
   if (status.ok()) return status;
@@ -53,8 +62,13 @@ Status SinkError(const Status& status, const std::string& table) {
 
 class TableSink final : public stream::ExternalSink {
  public:
-  TableSink(std::string name, LoadedTable table, std::unique_ptr<warehouse::Warehouse> warehouse, std::string stream)
-      : name_(std::move(name)), table_(std::move(table)), warehouse_(std::move(warehouse)), stream_(std::move(stream)) {}
+  TableSink(std::string name, LoadedTable table, std::unique_ptr<warehouse::Warehouse> warehouse, std::string stream,
+            std::string gateway)
+      : name_(std::move(name)),
+        table_(std::move(table)),
+        warehouse_(std::move(warehouse)),
+        stream_(std::move(stream)),
+        gateway_(std::move(gateway), warehouse_->user()) {}
 
   Status Take(uint64_t batch, const stream::OutputPart& part) override {
     writer_ = "tusk.stream." + stream_ + "." + std::to_string(part.node);
@@ -73,6 +87,7 @@ class TableSink final : public stream::ExternalSink {
     TUSK_TRY(SinkError(loaded, name_));
     batches_.clear();
     bytes_ = 0;
+    if (is_grantee_) return OkStatus();
     const auto relation = warehouse_->Resolve(table_.name);
     const Status compacted = relation.ok() ? warehouse_->Compact(relation->folder) : relation.status();
     LOG_IF(INFO, !compacted.ok()) << "the small files of " << name_ << " stay for now: " << ToPlainStatus(compacted);
@@ -87,10 +102,16 @@ class TableSink final : public stream::ExternalSink {
     std::string_view line;
   };
 
-  Status Load(const Batches& batches, LoadMode mode) {
+  Status Load(Batches batches, LoadMode mode) {
+    const warehouse::BatchLoad load{table_, writer_, std::move(batches), mode};
     Status loaded;
     for (int attempt = 0; attempt < kMaxLoadAttempts; ++attempt) {
-      loaded = LoadBatches(*warehouse_, table_, writer_, batches, mode);
+      if (!is_grantee_) {
+        warehouse::Context context = warehouse_->NewContext(std::to_string(SecureRandom64()));
+        loaded = warehouse::LoadBatches(context, load);
+        is_grantee_ = LacksFileAccess(loaded);
+      }
+      if (is_grantee_) loaded = gateway_.LoadBatches(load);
       if (loaded.ok() || FromStatus(loaded).code != sqlstate::kSerialization) break;
     }
     return loaded;
@@ -108,7 +129,7 @@ class TableSink final : public stream::ExternalSink {
     std::vector<GatheredRow> rows;
     for (const auto& [batch, csv] : batches_) {
       uint64_t index = 0;
-      for (const std::string_view line : SplitCsvRows(csv)) rows.push_back({batch, index++, line});
+      for (const std::string_view line : warehouse::SplitCsvRows(csv)) rows.push_back({batch, index++, line});
     }
     for (size_t good = 0;;) {
       Status refusal;
@@ -132,6 +153,9 @@ class TableSink final : public stream::ExternalSink {
   const LoadedTable table_;
   const std::unique_ptr<warehouse::Warehouse> warehouse_;
   const std::string stream_;
+  GatewayLoader gateway_;
+  // Whether the user cannot write the table's files. The gateway then also compacts them.
+  bool is_grantee_ = false;
   std::string writer_;
   Batches batches_;
   size_t bytes_ = 0;
@@ -140,8 +164,8 @@ class TableSink final : public stream::ExternalSink {
 Result<std::unique_ptr<stream::ExternalSink>> MakeTableSink(const stream::OutputSpec& spec, const std::string& stream) {
   TUSK_ASSIGN(LoadedTable table, LoadedTableOf(spec));
   TUSK_ASSIGN(auto warehouse, warehouse::Warehouse::Open(spec.files, spec.options.at("warehouse"), ""));
-  return std::unique_ptr<stream::ExternalSink>(
-      std::make_unique<TableSink>(spec.options.at("table"), std::move(table), std::move(warehouse), stream));
+  return std::unique_ptr<stream::ExternalSink>(std::make_unique<TableSink>(
+      spec.options.at("table"), std::move(table), std::move(warehouse), stream, spec.options.at(kGatewayOption)));
 }
 
 Status CheckSink(const stream::OutputSpec& spec, std::vector<RowField> fields) {
@@ -149,7 +173,13 @@ Status CheckSink(const stream::OutputSpec& spec, std::vector<RowField> fields) {
   TUSK_ASSIGN(const LoadedTable table, LoadedTableOf(spec));
   TUSK_ASSIGN(const auto warehouse, warehouse::Warehouse::Open(spec.files, spec.options.at("warehouse"), ""));
   warehouse::Context context = warehouse->NewContext("");
-  const Result<warehouse::Target> target = OpenLoadedTable(context, table);
+  Result<warehouse::Target> target = warehouse::OpenLoadedTable(context, table);
+  if (LacksFileAccess(target.status())) {
+    TUSK_TRY(SinkError(GatewayLoader(spec.options.at(kGatewayOption), warehouse->user()).Check(table), name));
+    // Without SELECT, a value that does not fit its column is found when the rows are loaded.
+    target = warehouse::OpenTarget(context, table.name);
+    if (LacksFileAccess(target.status())) return OkStatus();
+  }
   TUSK_TRY(SinkError(target.status(), name));
   if (!table.upsert_key.empty()) std::erase(fields, RowField{warehouse::kChangeTypeColumn, FieldKind::kText});
   return fields.empty() ? OkStatus() : CheckWritable(name, target->snapshot->metadata, fields);
@@ -160,6 +190,7 @@ stream::OutputSpec CheckedSinkSpec(stream::Environment& env, const std::string& 
   stream::OutputSpec spec{"table", {{"table", table}, {"warehouse", table_stream_internal::WarehouseOf(env)}}};
   PutNames("column ", columns, &spec);
   PutNames("key ", options.upsert_key, &spec);
+  spec.options[kGatewayOption] = table_stream_internal::GatewayOf(env);
   spec.make = MakeTableSink;
   spec.files = env.files();
   if (table_stream_internal::ChecksTableHere(env, table)) env.graph().Refuse(CheckSink(spec, fields));

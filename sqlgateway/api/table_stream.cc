@@ -9,11 +9,12 @@
 namespace tusk::sql {
 namespace {
 
-constexpr std::string_view kWarehouseArgument = "tusk.stream.warehouse";
+constexpr std::string_view kWarehouseArgument = "tusk.stream.warehouse", kGatewayArgument = "tusk.stream.gateway";
 
 }  // namespace
 
 std::string table_stream_internal::WarehouseOf(const stream::Environment& env) { return env.arguments().Get(kWarehouseArgument); }
+std::string table_stream_internal::GatewayOf(const stream::Environment& env) { return env.arguments().Get(kGatewayArgument); }
 
 bool table_stream_internal::ChecksTableHere(stream::Environment& env, const std::string& table) {
   if (!WarehouseOf(env).empty()) return env.arguments().task().job.empty();
@@ -34,7 +35,8 @@ std::shared_ptr<stream::Source<std::string_view>> RawRowsOf(stream::Environment&
 
 stream::MoreSettings StreamSettings() {
   const auto arguments = [](const config::Config& config) {
-    return std::vector{std::pair(std::string(kWarehouseArgument), config.Get(kWarehouse))};
+    return std::vector{std::pair(std::string(kWarehouseArgument), config.Get(kWarehouse)),
+                       std::pair(std::string(kGatewayArgument), config.Get(kGatewayAddress))};
   };
   return {kSqlSettings, arguments};
 }

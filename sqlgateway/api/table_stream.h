@@ -41,6 +41,7 @@ std::shared_ptr<stream::Source<std::string_view>> RawRowsOf(stream::Environment&
 namespace table_stream_internal {
 
 std::string WarehouseOf(const stream::Environment& env);
+std::string GatewayOf(const stream::Environment& env);
 // Returns whether the table can be checked here. Of the cluster's tasks, only those that read or write start an engine.
 bool ChecksTableHere(stream::Environment& env, const std::string& table);
 

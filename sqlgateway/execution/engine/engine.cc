@@ -11,6 +11,7 @@
 #include <duckdb/parser/expression/columnref_expression.hpp>
 #include <duckdb/parser/parsed_expression_iterator.hpp>
 #include <duckdb/parser/parser.hpp>
+#include "common/base/random.h"
 #include "common/base/try.h"
 #include "sqlgateway/execution/engine/codecs/packed_rows.h"
 #include "sqlgateway/execution/engine/codecs/time_values.h"
@@ -98,6 +99,16 @@ class DuckEngine final : public Engine {
   }
   std::string Lend(std::shared_ptr<dfs::FileSystem> files, std::string folder) override {
     return names_.Lend(std::move(files), std::move(folder));
+  }
+  std::shared_ptr<const std::string> LendTable(std::shared_ptr<dfs::FileSystem> files, std::string folder) override {
+    const std::string url = std::string(kInTable) + std::to_string(SecureRandom64()) + std::to_string(SecureRandom64());
+    const std::lock_guard lock(source_->mutex);
+    source_->loans[url.substr(kDfsScheme.size())] = {std::move(files), std::move(folder)};
+    return {new std::string(url), [source = source_](const std::string* ended) {
+              const std::unique_ptr<const std::string> owned(ended);
+              const std::lock_guard ending(source->mutex);
+              source->loans.erase(owned->substr(kDfsScheme.size()));
+            }};
   }
   void UseTables(FindTable find) override { names_.Use(std::move(find)); }
   void AddNotice(SqlError notice) override { source_->notices.Add(std::move(notice)); }

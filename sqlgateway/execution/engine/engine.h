@@ -142,6 +142,8 @@ class Engine {
   virtual void UseTables(FindTable find) = 0;
   // For a FindTable: what stands before paths below `folder` that the query at hand reads with the rights of these files' user. Empty: no query is at hand.
   virtual std::string Lend(std::shared_ptr<dfs::FileSystem> files, std::string folder) = 0;
+  // The same for reading and writing a table's directory, like kInTable. The loan ends with the last copy of the result.
+  virtual std::shared_ptr<const std::string> LendTable(std::shared_ptr<dfs::FileSystem> files, std::string folder) = 0;
   virtual void Add(VirtualTable table) = 0;
   virtual void Add(VirtualFunction function) = 0;
   // Bytes that a query reads from the file `kStream`: each call gives some, "" at the end. Null, once the query is over.

@@ -53,8 +53,7 @@ std::string NextValueExpression(const std::string& schema, const std::string& se
   return FormatSql("tusk_nextval({})", SqlString(FormatSql("{}.{}", SqlName(schema), SqlName(sequence))));
 }
 
-Sequences::Sequences(engine::Engine& engine, catalog::Catalog& catalog, NameResolver& names, LastValues last)
-    : catalog_(catalog), names_(names), last_(last) {
+Sequences::Sequences(engine::Engine& engine, NameResolver& names, LastValues last) : names_(names), last_(last) {
   using engine::Cell;
   const auto function = [&](std::string name, std::vector<std::string> arguments,
                             std::function<Cell(const std::vector<Cell>&)> call) {
@@ -109,8 +108,12 @@ Result<int64_t> Sequences::Next(const std::string& name) {
 Status Sequences::Take(const catalog::Relation& sequence, Held* held) {
   const std::string& folder = sequence.definition->location;
   TUSK_ASSIGN(held->rules, catalog::RulesOf(sequence.definition->options));
+  if (!held->files) {
+    TUSK_ASSIGN(held->files, names_.borrowed().FilesOfSequence(names_.access().Of(sequence), names_.user(),
+                                                               catalog::privilege::kUsage | catalog::privilege::kUpdate));
+  }
   for (int attempt = 0; attempt < kMaxSequenceAttempts; ++attempt) {
-    TUSK_ASSIGN(const SequencePosition position, PositionOf(catalog_.files(), folder));
+    TUSK_ASSIGN(const SequencePosition position, PositionOf(*held->files, folder));
     const auto numbers = catalog::NextNumbers(held->rules, position, held->most);
     if (!numbers) {
       const bool up = held->rules.increment > 0;
@@ -120,7 +123,7 @@ Status Sequences::Take(const catalog::Relation& sequence, Held* held) {
     const SequencePosition after{numbers->first + static_cast<int64_t>(numbers->count - 1) * held->rules.increment, true};
     const Status taken = position == after
                              ? OkStatus()
-                             : catalog_.files().Rename(PlaceOf(folder, position), PlaceOf(folder, after), dfs::Existing::kRefuse);
+                             : held->files->Rename(PlaceOf(folder, position), PlaceOf(folder, after), dfs::Existing::kRefuse);
     if (taken.code() == Code::kNotFound) continue;  // somebody was first
     TUSK_TRY(taken);
     held->next = numbers->first;
@@ -137,8 +140,7 @@ void Sequences::GiveBack() {
   for (const auto& [folder, held] : held_) {
     if (held.left == 0) continue;
     const SequencePosition used{held.next - held.rules.increment, true};
-    (void)catalog_.files()
-        .Rename(PlaceOf(folder, held.taken), PlaceOf(folder, used), dfs::Existing::kRefuse)
+    (void)held.files->Rename(PlaceOf(folder, held.taken), PlaceOf(folder, used), dfs::Existing::kRefuse)
         .ok();  // else it stays a gap
   }
   held_.clear();
@@ -172,7 +174,9 @@ Status Sequences::Set(const std::string& name, int64_t value, bool given) {
   }
   const std::string& folder = sequence.definition->location;
   held_.erase(folder);
-  TUSK_TRY(SetPosition(catalog_.files(), folder, {value, given}));
+  TUSK_ASSIGN(const auto files,
+              names_.borrowed().FilesOfSequence(names_.access().Of(sequence), names_.user(), catalog::privilege::kUpdate));
+  TUSK_TRY(SetPosition(*files, folder, {value, given}));
   if (given) last_.by_sequence[folder] = value;
   return OkStatus();
 }

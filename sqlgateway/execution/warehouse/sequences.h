@@ -33,7 +33,7 @@ class Sequences {
     // The directory of the sequence that was used last.
     std::string& sequence;
   };
-  Sequences(engine::Engine& engine, catalog::Catalog& catalog, NameResolver& names, LastValues last);
+  Sequences(engine::Engine& engine, NameResolver& names, LastValues last);
 
   // `name`: as in nextval('a."B"'), or an oid.
   Result<int64_t> Next(const std::string& name);
@@ -48,11 +48,11 @@ class Sequences {
     int64_t next = 0;
     uint64_t left = 0, most = 1;      // numbers at hand; how many are taken next time
     catalog::SequencePosition taken;  // where the sequence stands since
+    std::shared_ptr<dfs::FileSystem> files;
   };
   Result<catalog::Relation> Find(const std::string& name, catalog::Privileges any_of);
   Status Take(const catalog::Relation& sequence, Held* held);
 
-  catalog::Catalog& catalog_;
   NameResolver& names_;
   const LastValues last_;
   std::mutex mutex_;

@@ -32,7 +32,7 @@ Warehouse::Warehouse(std::unique_ptr<engine::Engine> engine, std::shared_ptr<dfs
              [](const std::string& other) -> Result<std::shared_ptr<dfs::FileSystem>> {
                return Status(Code::kPermissionDenied, "a job has its own user's rights, not those of " + other);
              }),
-      sequences_(*engine_, catalog_, names_, {last_values_, last_sequence_}) {
+      sequences_(*engine_, names_, {last_values_, last_sequence_}) {
   UseFiles(std::move(files));
   engine_->UseTables([this](const std::string& schema, const std::string& name) { return names_.ForEngine(schema, name); });
   catalog_.UseRowLogs([this](const std::string& folder, tables::SnapshotPtr table) {

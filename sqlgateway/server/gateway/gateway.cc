@@ -511,14 +511,8 @@ Result<std::unique_ptr<Gateway>> Gateway::Start(const config::Config& config, co
     std::vector<std::string> environment = WorkerOptions(config, program).environment;
     environment.push_back(std::string(link::kMovePasswords) + "=1");
     // It runs once at each start, so the last gateway to be upgraded finds all that the others have stored.
-    auto is_due = [warehouse = config.Get(kWarehouse), has_looked = false](const auto& files) mutable -> Result<bool> {
-      if (has_looked) return false;
-      const Result<bool> exists = files->Exists(warehouse);
-      has_looked = exists.ok();
-      return exists;
-    };
-    gateway->impl_->password_migration.emplace(
-        BackgroundProcess::Options{view_program, std::move(environment), std::move(client), std::move(is_due)});
+    gateway->impl_->password_migration.emplace(BackgroundProcess::Options{view_program, std::move(environment), std::move(client),
+                                                                          HadWarehouseAtStart{config.Get(kWarehouse)}});
   }
   TUSK_TRY(gateway->impl_->Open());
   if (gateway->impl_->password_migration) gateway->impl_->password_migration->Start();

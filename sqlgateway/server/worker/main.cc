@@ -9,6 +9,7 @@
 #include "common/config/config.h"
 #include "common/security/use_security.h"
 #include "dfs/client/file_system.h"
+#include "dfs/client/users.h"
 #include "dfs/protocol/settings.h"
 #include "mapreduce/protocol/settings.h"
 #include "sqlgateway/execution/warehouse/files/checkpoint_format.h"
@@ -23,6 +24,7 @@
 #include "sqlgateway/server/worker/session.h"
 #include "sqlgateway/server/worker/settings.h"
 #include "sqlgateway/server/worker/stages.h"
+#include "sqlgateway/storage/catalog/wide_access.h"
 #include "sqlgateway/values/protocol/settings.h"
 #include "sqlgateway/values/protocol/worker_link.h"
 
@@ -39,6 +41,26 @@ int Fail(const std::string& message) {
   return 1;
 }
 
+int NarrowOldGrants(const dfs::ClientOptions& options, const std::string& warehouse) {
+  dfs::Users users([&options](const std::string& user) {
+    dfs::ClientOptions as = options;
+    if (!user.empty()) as.user = user;
+    return dfs::FileSystem::Connect(as);
+  });
+  const auto narrowed = catalog::NarrowWarehouse([&users](const std::string& user) { return users.Find(user); }, warehouse);
+  if (!narrowed.ok())
+    return Fail("cannot take write access from the grantees of earlier releases: " + narrowed.status().message());
+  for (const std::string& path : narrowed->folders)
+    std::fprintf(stderr, "tusk_sqlworker: the grantees of %s no longer have write access to its files\n", path.c_str());
+  for (const Status& refusal : narrowed->refusals) {
+    std::fprintf(stderr,
+                 "tusk_sqlworker: grantees may still have write access to %s. A superuser can return all files of a table to its "
+                 "owner with ALTER TABLE ... OWNER TO; then restart the gateway.\n",
+                 refusal.message().c_str());
+  }
+  return 0;
+}
+
 int Serve() {
   config::Config::Sources sources;
   if (const char* const file = std::getenv("TUSK_CONF")) sources.file = file;
@@ -48,6 +70,8 @@ int Serve() {
   const auto options = dfs::ClientOptions::FromConfig(*config);
   if (!options.ok()) return Fail(options.status().message());
 
+  if (std::getenv(link::kNarrowsAccess) != nullptr) return NarrowOldGrants(*options, config->Get(kWarehouse));
+
   const warehouse::SpillFolder folder;
   if (!folder.status().ok()) return Fail(folder.status().message());
   auto opened = engine::Engine::Open({.memory_bytes = NumberOf("TUSK_SQL_MEMORY", 1ull << 30) * 3 / 4,
@@ -56,7 +80,16 @@ int Serve() {
   if (!opened.ok()) return Fail(FromStatus(opened.status()).message);
   engine::Engine& engine = **opened;
 
-  catalog::Catalog catalog(config->Get(kWarehouse), warehouse::MakeCheckpointFormat(engine));
+  // The engine has the rights of the session's user, but the catalog may read a log with those of a table's or view's owner.
+  std::shared_ptr<dfs::FileSystem> files_of_session;
+  warehouse::FilesOfLog files_of_log;
+  catalog::Catalog catalog(
+      config->Get(kWarehouse),
+      warehouse::MakeCheckpointFormat(engine, [&files_of_log](const std::string& table) { return files_of_log(table); }));
+  files_of_log = [&](const std::string& table) {
+    const std::shared_ptr<dfs::FileSystem> of_table = catalog.FilesOfTable(table);
+    return of_table == files_of_session ? nullptr : of_table;
+  };
   SessionState state;
   warehouse::Transaction transaction;
   std::map<std::string, std::shared_ptr<dfs::FileSystem>> files;  // by user
@@ -96,7 +129,7 @@ int Serve() {
   engine.UseTables([&names](const std::string& schema, const std::string& name) { return names.ForEngine(schema, name); });
   const std::unique_ptr<RemoteDatabases> remote = MakeRemoteDatabases(catalog, names, transaction, control, files_of, connect);
   AddCatalogTables(engine, catalog, names, state, transaction, control, connect, *remote);
-  warehouse::Sequences sequences(engine, catalog, names, {state.sequences, state.last_sequence});
+  warehouse::Sequences sequences(engine, names, {state.sequences, state.last_sequence});
   // DuckDB has a function of this name for its own settings, which are nobody's affair.
   constexpr std::string_view kFirst = "CREATE MACRO current_setting(name) AS tusk_setting(name);";
   for (const std::string_view sql : {kFirst, dialect::CatalogSql(), dialect::FunctionsSql()}) {
@@ -114,6 +147,7 @@ int Serve() {
       const auto own = dfs::FileSystem::Connect(*options);
       has_warehouse = own.ok() && catalog.MakeWarehouse(**own).ok();
     }
+    files_of_session = mine;
     engine.UseFiles(mine);
     catalog.UseFiles(mine);
     return OkStatus();

@@ -29,7 +29,10 @@ class PrefetchedRows final : public engine::Rows {
   std::optional<size_t> first_;
 };
 
-std::string ModeOf(const Work& work) { return SettingOf(work.state, "tusk.mode").value_or("auto"); }
+// The tasks of a job have only the user's rights, so a statement that changes a borrowed table stays in the worker.
+std::string ModeOf(const Work& work) {
+  return work.names.borrowed().has_loans() ? "interactive" : SettingOf(work.state, "tusk.mode").value_or("auto");
+}
 
 bool ReadsTooMuchForWorker(const Work& work, const std::string& sql) {
   if (work.names.bytes() <= work.stages->max_interactive_bytes()) return false;

@@ -397,6 +397,7 @@ Result<Outcome> Session::Execute(const StatementPtr& statement, const std::vecto
       transaction_.Clear();
       outcome = TruncateFullTable(work, *truncate, outcome.status());
     }
+    names_.borrowed().EndLoans();
     const Stop stop = control_.End();
     // Nobody interrupts this now. An INSERT that has stored its file in the background has made no temporary tables.
     if (std::exchange(has_changes_, false) && !work.HasBackgroundFile()) ForgetChanges(engine_, std::exchange(steps_, 0));

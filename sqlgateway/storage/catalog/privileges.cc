@@ -1,4 +1,8 @@
 #include "sqlgateway/storage/catalog/privileges.h"
+
+#include <algorithm>
+#include <utility>
+
 #include "dfs/protocol/directory_owner.h"
 
 namespace tusk::sql::catalog {
@@ -6,6 +10,7 @@ namespace {
 
 constexpr std::string_view kPrivilegeAttributePrefix = "user.tusk.privileges.";
 constexpr uint8_t kAccessRead = 4, kAccessWrite = 2, kAccessEnter = 1, kAccessAll = 7;
+constexpr char kNeedsNoWriteAccess = '!';
 
 struct PrivilegeSpelling {
   Privileges bit;
@@ -27,11 +32,11 @@ Privileges PrivilegesInLetters(std::string_view letters) {
   return privileges;
 }
 
-// Privileges that need no file access, such as TRIGGER, are always within the bound.
+// Privileges that have never needed file access, such as TRIGGER, are always within the bound.
 Privileges PrivilegeBound(ObjectType type, uint8_t access) {
   Privileges bound = ImpliedPrivileges(type, access);
   for (const PrivilegeSpelling& spelling : kPrivilegeSpellings) {
-    if (AccessFor(type, spelling.bit) == 0) bound |= spelling.bit;
+    if (AccessFor(type, spelling.bit) == 0 && (spelling.bit & WritingPrivileges(type)) == 0) bound |= spelling.bit;
   }
   return bound & AllPrivileges(type);
 }
@@ -41,7 +46,38 @@ Privileges GrantedTo(const AccessList& list, const std::string& grantee) {
   return found == list.granted.end() ? Privileges{0} : found->second;
 }
 
+bool HasWriteAccess(const AccessList& list, const std::string& grantee) {
+  const auto found = list.access.find(grantee);
+  return found != list.access.end() && (found->second & kAccessWrite) != 0;
+}
+
+// `attributes` has the values by grantee.
+std::set<std::string> WideGrantees(const AccessList& list, const std::map<std::string, std::string>& attributes) {
+  const auto is_from_old_grant = [&](const std::string& grantee) {
+    const auto attribute = attributes.find(grantee);
+    const bool has_old_attribute = attribute != attributes.end() && !attribute->second.ends_with(kNeedsNoWriteAccess) &&
+                                   (PrivilegesInLetters(attribute->second) & WritingPrivileges(list.type)) != 0;
+    return HasWriteAccess(list, grantee) && (has_old_attribute || !list.is_narrow);
+  };
+  std::set<std::string> wide;
+  if (!list.keeps_owner || WritingPrivileges(list.type) == 0) return wide;
+  for (const auto& [grantee, access] : list.access) {
+    // The entry of each user had the access of PUBLIC, too.
+    if (is_from_old_grant(grantee) || (HasWriteAccess(list, grantee) && is_from_old_grant(kPublicGrantee))) wide.insert(grantee);
+  }
+  return wide;
+}
+
 }  // namespace
+
+Privileges WritingPrivileges(ObjectType type) {
+  if (type == ObjectType::kSequence) return privilege::kUsage | privilege::kUpdate;
+  return type == ObjectType::kTable ? privilege::kChangeRows : Privileges{0};
+}
+
+bool HasWriters(const AccessList& list) {
+  return std::ranges::any_of(list.granted, [&](const auto& grant) { return (grant.second & WritingPrivileges(list.type)) != 0; });
+}
 
 Privileges AllPrivileges(ObjectType type) {
   if (type == ObjectType::kSchema) return privilege::kUsage | privilege::kCreate;
@@ -76,11 +112,10 @@ uint8_t AccessFor(ObjectType type, Privileges privileges) {
   const auto has = [privileges](Privileges any) { return (privileges & any) != 0; };
   constexpr uint8_t kList = kAccessRead | kAccessEnter, kNone = 0;
   switch (type) {
-    // A writer reads the log before each commit.
-    case ObjectType::kTable: return has(privilege::kChangeRows) ? kAccessAll : has(privilege::kSelect) ? kList : kNone;
+    case ObjectType::kTable: return has(privilege::kSelect) ? kList : kNone;
     case ObjectType::kDefinition: return has(privilege::kSelect) ? kAccessRead : kNone;
-    case ObjectType::kSequence:
-      return has(privilege::kUsage | privilege::kUpdate) ? kAccessAll : has(privilege::kSelect) ? kList : kNone;
+    // The directory shows only the position, which nextval() tells too.
+    case ObjectType::kSequence: return has(AllPrivileges(type)) ? kList : kNone;
     case ObjectType::kSchema:
       return static_cast<uint8_t>((has(privilege::kUsage) ? kList : kNone) | (has(privilege::kCreate) ? kAccessWrite : kNone));
   }
@@ -101,8 +136,10 @@ Privileges ImpliedPrivileges(ObjectType type, uint8_t access) {
   return privileges;
 }
 
-dfs::Xattr PrivilegeAttribute(const std::string& grantee, Privileges privileges) {
-  return {std::string(kPrivilegeAttributePrefix) + grantee, privileges == 0 ? "-" : PrivilegeLetters(privileges)};
+dfs::Xattr PrivilegeAttribute(ObjectType type, const std::string& grantee, Privileges privileges) {
+  std::string value = privileges == 0 ? "-" : PrivilegeLetters(privileges);
+  if ((privileges & WritingPrivileges(type)) != 0) value += kNeedsNoWriteAccess;
+  return {std::string(kPrivilegeAttributePrefix) + grantee, std::move(value)};
 }
 
 AccessList DecodeAccessList(ObjectType type, const dfs::AclStatus& acl, const std::vector<dfs::Xattr>& attributes) {
@@ -118,23 +155,32 @@ AccessList DecodeAccessList(ObjectType type, const dfs::AclStatus& acl, const st
     }
   }
   for (const auto& [grantee, access] : list.access) list.granted[grantee] = ImpliedPrivileges(type, access);
+  std::map<std::string, std::string> values;
   for (const dfs::Xattr& attribute : attributes) {
+    list.is_narrow |= attribute.name == kNarrowAccessAttribute;
     if (!attribute.name.starts_with(kPrivilegeAttributePrefix)) continue;
     const std::string grantee = attribute.name.substr(kPrivilegeAttributePrefix.size());
     const auto access = list.access.find(grantee);
-    list.granted[grantee] =
-        PrivilegesInLetters(attribute.value) & PrivilegeBound(type, access == list.access.end() ? uint8_t{0} : access->second);
+    Privileges bound = PrivilegeBound(type, access == list.access.end() ? uint8_t{0} : access->second);
+    // Only the owner can add the entry that keeps the owner, and every GRANT does.
+    if (list.keeps_owner && attribute.value.ends_with(kNeedsNoWriteAccess)) bound |= WritingPrivileges(type);
+    list.granted[grantee] = PrivilegesInLetters(attribute.value) & bound;
+    values[grantee] = attribute.value;
   }
+  list.wide = WideGrantees(list, values);
   std::erase_if(list.granted, [&](const auto& grant) { return grant.second == 0 || grant.first == list.owner; });
   return list;
 }
 
 Privileges PrivilegesOf(const AccessList& list, const std::string& user) {
   if (user == list.owner) return AllPrivileges(list.type);
-  const Privileges held = GrantedTo(list, user) | GrantedTo(list, kPublicGrantee);
+  const Privileges own = GrantedTo(list, user), of_public = GrantedTo(list, kPublicGrantee);
   // In an ACL, a user's own entry replaces that of everybody else.
   const auto access = list.access.find(user);
-  return access == list.access.end() ? held : static_cast<Privileges>(held & PrivilegeBound(list.type, access->second));
+  if (access == list.access.end()) return own | of_public;
+  Privileges bound = PrivilegeBound(list.type, access->second);
+  if (!HasWriteAccess(list, kPublicGrantee)) bound |= WritingPrivileges(list.type);
+  return own | (of_public & bound);
 }
 
 void SetGranted(const std::string& grantee, Privileges privileges, AccessList* list) {
@@ -147,7 +193,9 @@ void SetGranted(const std::string& grantee, Privileges privileges, AccessList* l
   const Privileges of_public = GrantedTo(*list, kPublicGrantee);
   if (grantee == kPublicGrantee) list->access[grantee] = AccessFor(list->type, of_public);
   for (const auto& [user, own] : list->granted) {
-    if (user == grantee || grantee == kPublicGrantee) list->access[user] = AccessFor(list->type, own | of_public);
+    const bool is_from_setfacl = WritingPrivileges(list->type) != 0 && HasWriteAccess(*list, user) && !list->wide.contains(user);
+    if (user == grantee || (grantee == kPublicGrantee && !is_from_setfacl))
+      list->access[user] = AccessFor(list->type, own | of_public);
   }
 }
 

@@ -1,9 +1,12 @@
 // PostgreSQL's privileges, and how they are stored in the DFS.
 //
 // The ACL of an object's directory gives each user the file access that their own privileges and those of PUBLIC need together.
-// File access is coarser than privileges, so an extended attribute holds a grantee's exact privileges where the ACL alone does
-// not say them. An attribute never gives more than the ACL allows. An entry without an attribute, as earlier releases and
-// `setfacl` write it, stands for every privilege that its access allows.
+// That is never write access to a table or sequence, because whoever can write its files can do everything to it. A server makes
+// a grantee's changes with the owner's rights instead (warehouse/privileges/borrowed_tables.h).
+//
+// An extended attribute holds a grantee's exact privileges where the ACL alone does not say them. It gives no more than the ACL
+// allows, except that one which ends with "!" gives its writing privileges without any access. An entry without an attribute, as
+// `setfacl` writes it, stands for every privilege that its access allows.
 //
 // Source: PostgreSQL 15 manual, section 5.7, for the privileges and their letters.
 // Thread: pure functions and values.
@@ -12,6 +15,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -51,7 +55,19 @@ struct AccessList {
   std::map<std::string, uint8_t> access{};
   // Whether files that are created in the directory belong to its owner.
   bool keeps_owner = false;
+  // Whether it has kNarrowAccessAttribute.
+  bool is_narrow = false;
+  // The grantees to whom a GRANT of release 0.3.0 or earlier has given write access.
+  std::set<std::string> wide{};
 };
+
+// A table or sequence has this attribute if its write access comes from `setfacl`, and not from a GRANT of an earlier release.
+inline constexpr const char* kNarrowAccessAttribute = "user.tusk.narrow_access";
+
+// Returns the privileges that change the files of such an object.
+Privileges WritingPrivileges(ObjectType type);
+// Whether anybody but the owner holds one of them.
+bool HasWriters(const AccessList& list);
 
 AccessList DecodeAccessList(ObjectType type, const dfs::AclStatus& acl, const std::vector<dfs::Xattr>& attributes);
 // Returns what the user holds as the owner, as a grantee and as a member of PUBLIC.
@@ -64,6 +80,6 @@ uint8_t AccessFor(ObjectType type, Privileges privileges);
 // Returns the privileges that an ACL entry without an attribute stands for.
 Privileges ImpliedPrivileges(ObjectType type, uint8_t access);
 // The attribute that holds the exact privileges of a grantee.
-dfs::Xattr PrivilegeAttribute(const std::string& grantee, Privileges privileges);
+dfs::Xattr PrivilegeAttribute(ObjectType type, const std::string& grantee, Privileges privileges);
 
 }  // namespace tusk::sql::catalog

@@ -106,7 +106,8 @@ void AddChangesOfGrantees(const std::string& path, const dfs::AclStatus& acl, co
     if (entry.type == AclType::kUser) changed.insert(entry.name);
   }
   for (const std::string& name : changed)
-    changes->push_back({.kind = ChangeKind::kWriteXattr, .path = path, .xattr = PrivilegeAttribute(name, GrantedIn(list, name))});
+    changes->push_back(
+        {.kind = ChangeKind::kWriteXattr, .path = path, .xattr = PrivilegeAttribute(list.type, name, GrantedIn(list, name))});
   // In a sticky directory, a user with CREATE cannot remove or rename the relations of others.
   const auto may_create = [&list](const std::string& name) { return (GrantedIn(list, name) & privilege::kCreate) != 0; };
   if (list.type == ObjectType::kSchema && std::ranges::any_of(grantees, may_create) && (acl.mode & kSchemaStickyBit) == 0)
@@ -116,7 +117,8 @@ void AddChangesOfGrantees(const std::string& path, const dfs::AclStatus& acl, co
   for (const std::string& name : changed) {
     const uint8_t access = list.access.contains(name) ? list.access.at(name) : uint8_t{0};
     if (GrantedIn(list, name) == ImpliedPrivileges(list.type, access))
-      changes->push_back({.kind = ChangeKind::kRemoveXattr, .path = path, .xattr = {PrivilegeAttribute(name, 0).name, ""}});
+      changes->push_back(
+          {.kind = ChangeKind::kRemoveXattr, .path = path, .xattr = {PrivilegeAttribute(list.type, name, 0).name, ""}});
   }
 }
 
@@ -131,6 +133,10 @@ Result<AccessList> ReadAccessList(dfs::FileSystem& files, const std::string& pat
   TUSK_ASSIGN(const dfs::AclStatus acl, files.GetAcl(path));
   TUSK_ASSIGN(const auto attributes, files.GetXattrs(path, {}));
   return DecodeAccessList(type, acl, attributes);
+}
+
+bool MayHaveWideAccess(const AccessList& list) {
+  return !list.wide.empty() || (list.keeps_owner && !list.is_narrow && HasWriters(list));
 }
 
 Result<bool> IsSuperuser(dfs::FileSystem& files) {
@@ -159,7 +165,9 @@ Result<PrivilegePlan::Object*> PrivilegePlan::Find(const std::string& path, Obje
   if (const auto known = objects_.find(path); known != objects_.end()) return &known->second;
   TUSK_ASSIGN(const dfs::AclStatus acl, files_.GetAcl(path));
   TUSK_ASSIGN(const auto attributes, files_.GetXattrs(path, {}));
-  return &objects_.emplace(path, Object{acl, DecodeAccessList(type, acl, attributes)}).first->second;
+  Object object{acl, DecodeAccessList(type, acl, attributes)};
+  object.becomes_narrow = HasOwnFiles(type) && !object.list.is_narrow && !MayHaveWideAccess(object.list);
+  return &objects_.emplace(path, std::move(object)).first->second;
 }
 
 Result<AccessList> PrivilegePlan::ListOf(const std::string& path, ObjectType type) {
@@ -193,7 +201,10 @@ void PrivilegePlan::SetXattr(const std::string& path, dfs::Xattr xattr) {
 AttributeChanges PrivilegePlan::Changes() const {
   AttributeChanges changes = first_changes_;
   for (const auto& [path, object] : objects_) {
-    if (!object.grantees.empty()) AddChangesOfGrantees(path, object.stored, object.list, object.grantees, &changes);
+    if (object.grantees.empty()) continue;
+    AddChangesOfGrantees(path, object.stored, object.list, object.grantees, &changes);
+    if (object.becomes_narrow)
+      changes.push_back({.kind = ChangeKind::kWriteXattr, .path = path, .xattr = {kNarrowAccessAttribute, "true"}});
   }
   return changes;
 }

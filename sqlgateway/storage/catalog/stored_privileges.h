@@ -20,6 +20,9 @@ namespace tusk::sql::catalog {
 // The file system's user must be allowed to read `path`.
 Result<AccessList> ReadAccessList(dfs::FileSystem& files, const std::string& path, ObjectType type);
 
+// Whether some file of the table or sequence may still have write access from a GRANT of an earlier release. See wide_access.h.
+bool MayHaveWideAccess(const AccessList& list);
+
 // Whether the NameNode lets the file system's user do everything.
 Result<bool> IsSuperuser(dfs::FileSystem& files);
 
@@ -53,6 +56,7 @@ class PrivilegePlan {
     dfs::AclStatus stored;
     AccessList list;
     std::set<std::string> grantees{};
+    bool becomes_narrow = false;
   };
   Result<Object*> Find(const std::string& path, ObjectType type);
 

@@ -30,7 +30,7 @@ constexpr uint64_t kMaxPauseMillis = 10;
 class TableCommit {
  public:
   TableCommit(dfs::FileSystem& fs, const Change& change, const Author& author)
-      : fs_(fs),
+      : fs_(change.files ? *change.files : fs),
         change_(change),
         author_(author),
         seen_(change.base == nullptr ? -1 : change.base->version),
@@ -302,8 +302,8 @@ Result<Committed> CommitWith(dfs::FileSystem& fs, const std::vector<Change>& cha
   for (size_t i = 0; i < changes.size(); ++i) {
     const Metadata& metadata = changes[i].metadata ? *changes[i].metadata : changes[i].base->metadata;
     if (changes[i].only_checks || !IsCheckpointDue(metadata, versions[i])) continue;
-    const auto write = [&fs, folder = changes[i].folder, format, version = versions[i]] {
-      const Status status = WriteCheckpoint(fs, folder, format, version);
+    const auto write = [&fs, own = changes[i].files, folder = changes[i].folder, format, version = versions[i]] {
+      const Status status = WriteCheckpoint(own ? *own : fs, folder, format, version);
       if (!status.ok()) LOG(WARNING) << "no checkpoint of " << folder << " at version " << version << ": " << status;
     };
     if (format.later) {

@@ -78,6 +78,8 @@ struct Change {
   std::string used_tables{};
   // The relations that the new rows were made from, as JSON for the history.
   std::string sources{};
+  // If set, the log is read and its entry written with these files. The commit's own then only publish the entry.
+  std::shared_ptr<dfs::FileSystem> files{};
 };
 
 // All of them or none. Where others have committed since `base`, the change is put on top if it does not touch what they did: rows that are only added

@@ -22,7 +22,14 @@ constexpr std::string_view kColumns = R"({
   protocol: 'STRUCT(minReaderVersion INTEGER, minWriterVersion INTEGER, readerFeatures VARCHAR[], writerFeatures VARCHAR[])',
   domainMetadata: 'STRUCT(domain VARCHAR, configuration VARCHAR, removed BOOLEAN)'})";
 
-std::string Url(const std::string& path) { return text::QuoteSqlString("dfs://" + path); }
+// Returns null if the engine's own files are used for the checkpoint at `path`.
+std::shared_ptr<const std::string> LendLog(engine::Engine& engine, const FilesOfLog& files_of, const std::string& path) {
+  const size_t log = path.rfind("/_delta_log/");
+  if (!files_of || log == path.npos) return nullptr;
+  const std::string folder = path.substr(0, log);
+  std::shared_ptr<dfs::FileSystem> files = files_of(folder);
+  return files ? engine.LendTable(std::move(files), folder) : nullptr;
+}
 
 Result<std::string> Lines(engine::Engine& engine, const std::string& sql) {
   TUSK_ASSIGN(const auto rows, engine.RunOnOwnConnection(sql, {}));
@@ -39,18 +46,21 @@ Result<std::string> Lines(engine::Engine& engine, const std::string& sql) {
 
 }  // namespace
 
-tables::CheckpointFormat MakeCheckpointFormat(engine::Engine& engine) {
-  return {.read = [&engine](const std::vector<std::string>& paths) -> Result<std::string> {
+tables::CheckpointFormat MakeCheckpointFormat(engine::Engine& engine, FilesOfLog files_of) {
+  return {.read = [&engine, files_of](const std::vector<std::string>& paths) -> Result<std::string> {
             std::string list;
-            for (const std::string& path : paths) list += (list.empty() ? "" : ", ") + Url(path);
+            const auto loan = paths.empty() ? nullptr : LendLog(engine, files_of, paths.front());
+            for (const std::string& path : paths)
+              list += (list.empty() ? "" : ", ") + text::QuoteSqlString((loan ? *loan : "dfs://") + path);
             // All kinds of actions are in each line, and null but for one, as the reader of lines takes them.
             return Lines(engine, "SELECT to_json(line) FROM tusk_read_parquet([" + list + "], union_by_name = true) AS line");
           },
-          .write = [&engine](const std::string& path, const std::string& lines) -> Status {
+          .write = [&engine, files_of](const std::string& path, const std::string& lines) -> Status {
             const auto left = std::make_shared<std::string>(lines);
             engine.UseStream([left] { return std::exchange(*left, {}); });
+            const auto loan = LendLog(engine, files_of, path);
             // If this made the directories again, a table that has just been dropped would come back.
-            const std::string target = FormatSql("{}", SqlString(std::string(engine::kInTable) + path));
+            const std::string target = FormatSql("{}", SqlString((loan ? *loan : std::string(engine::kInTable)) + path));
             const Status written =
                 Lines(engine, "COPY (SELECT * FROM read_json('dfs://copy', format = 'newline_delimited', columns = " +
                                   std::string(kColumns) + ")) TO " + target + " (FORMAT parquet, COMPRESSION snappy)")

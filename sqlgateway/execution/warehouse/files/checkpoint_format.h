@@ -6,6 +6,8 @@
 
 namespace tusk::sql::warehouse {
 
-tables::CheckpointFormat MakeCheckpointFormat(engine::Engine& engine);
+// `files_of` returns the files with which the log of a table is read and written. Without it, or if it returns null, they are the engine's.
+using FilesOfLog = std::function<std::shared_ptr<dfs::FileSystem>(const std::string& folder)>;
+tables::CheckpointFormat MakeCheckpointFormat(engine::Engine& engine, FilesOfLog files_of = nullptr);
 
 }  // namespace tusk::sql::warehouse

@@ -126,7 +126,8 @@ class FileWriter {
         writes_changes_(writes_changes),
         file_bytes_(file_bytes),
         layout_(FileLayoutOf(target.snapshot->metadata)),
-        source_(IsNewTable() ? "dfs://" : engine::kInTable) {}
+        files_(context.catalog.FilesOfTable(target.relation.folder)),
+        source_(IsNewTable() ? "dfs://" : context.names.borrowed().SourceOf(target.relation.folder, engine::kInTable)) {}
 
   Result<Written> Write(const std::string& select, std::string_view more_options, const WriteRunner& runner) {
     // The commit knows what kind of change this is, and asks again.
@@ -168,11 +169,10 @@ class FileWriter {
     std::optional<std::string> bytes = held.Take();
     if (!bytes || bytes->size() != file.size)
       return Internal("the engine has reported " + path + " before it has written all of it; run the statement again");
-    *context_.background_file =
-        std::async(std::launch::async, [files = context_.catalog.shared_files(), path, content = std::move(*bytes)] {
-          return dfs::WriteWholeFile(*files, path + "._COPYING_", content,
-                                     {.create_parents = false, .durable = true, .becomes = path});
-        });
+    *context_.background_file = std::async(std::launch::async, [files = files_, path, content = std::move(*bytes)] {
+      return dfs::WriteWholeFile(*files, path + "._COPYING_", content,
+                                 {.create_parents = false, .durable = true, .becomes = path});
+    });
     return OkStatus();
   }
 
@@ -196,7 +196,7 @@ class FileWriter {
 
   Result<Written> Run(std::string select, std::string_view more_options, const WriteRunner& runner) {
     if (writes_changes_) {
-      const Status made = context_.catalog.files().Mkdirs(Directory(), false);
+      const Status made = files_->Mkdirs(Directory(), false);
       if (made.code() != Code::kAlreadyExists) TUSK_TRY(made);
     }
     if (!layout_.select_list.empty()) {
@@ -224,7 +224,7 @@ class FileWriter {
     const uint64_t records = std::strtoull(report.Text(row, 1).value_or("0").c_str(), nullptr, 10);
     if (records == 0) {
       // If it stays, VACUUM deletes it.
-      (void)context_.catalog.files().Delete(path, false, dfs::Trash::kSkip).ok();
+      (void)files_->Delete(path, false, dfs::Trash::kSkip).ok();
       return;
     }
     tables::DataFile& file = written->files.emplace_back();
@@ -243,6 +243,7 @@ class FileWriter {
   const bool writes_changes_;
   const uint64_t file_bytes_;
   const FileLayout layout_;
+  const std::shared_ptr<dfs::FileSystem> files_;
   // What stands before the table's directory for the engine.
   const std::string source_;
 };
@@ -264,7 +265,9 @@ const tables::Field* ColumnHidingRowPlaces(const tables::Metadata& metadata) {
 }
 
 std::string StoredRows(Context& context, const Target& target, std::vector<tables::DataFile> files) {
-  return context.names.Mark(PartOfTable(target, std::move(files)));
+  engine::TableData part = PartOfTable(target, std::move(files));
+  part.source = context.names.borrowed().SourceOf(part.folder);
+  return context.names.Mark(std::move(part));
 }
 
 std::string ColumnList(const tables::Metadata& metadata) {

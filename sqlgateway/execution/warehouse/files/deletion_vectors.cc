@@ -58,10 +58,11 @@ class RowHider {
 };
 
 // Returns a query for the old rows in these files, in order: the index of the file, and the number of the row.
-std::string QueryOfOldRows(const Target& target, const std::vector<tables::DataFile>& files, const std::string& changed_rows) {
+std::string QueryOfOldRows(const Target& target, const std::vector<tables::DataFile>& files, const std::string& changed_rows,
+                           const std::string& source) {
   std::string values;
   for (size_t i = 0; i < files.size(); ++i)
-    values += (i == 0 ? "" : ", ") + FormatSql("({}, {})", i, SqlString(UrlOfFile(target, files[i])));
+    values += (i == 0 ? "" : ", ") + FormatSql("({}, {})", i, SqlString(UrlOfFile(target, files[i], source)));
   const ChangeColumns change = ChangeColumnsOf(target);
   return "SELECT kept.number, changes." + change.row + " FROM " + changed_rows + " AS changes JOIN (VALUES " + values +
          ") AS kept(number, url) ON kept.url = changes." + change.file + " ORDER BY 1, 2";
@@ -69,8 +70,8 @@ std::string QueryOfOldRows(const Target& target, const std::vector<tables::DataF
 
 }  // namespace
 
-std::string UrlOfFile(const Target& target, const tables::DataFile& file) {
-  return "dfs://" + tables::AbsolutePath(target.relation.folder, file.path);
+std::string UrlOfFile(const Target& target, const tables::DataFile& file, const std::string& source) {
+  return source + tables::AbsolutePath(target.relation.folder, file.path);
 }
 
 Result<uint64_t> HiddenRowsOf(const tables::DataFile& file) {
@@ -94,8 +95,10 @@ Result<tables::RowRanges> ReadHiddenRows(dfs::FileSystem& files, const Target& t
 Result<std::vector<tables::DataFile>> HideRows(Context& context, const Target& target, const std::vector<tables::DataFile>& files,
                                                const std::string& changed_rows) {
   if (files.empty()) return files;
-  TUSK_ASSIGN(const auto old_rows, context.engine.Run(QueryOfOldRows(target, files, changed_rows)));
-  RowHider hider(context.catalog.files(), target);
+  const std::string source = context.names.borrowed().SourceOf(target.relation.folder);
+  TUSK_ASSIGN(const auto old_rows, context.engine.Run(QueryOfOldRows(target, files, changed_rows, source)));
+  const std::shared_ptr<dfs::FileSystem> of_table = context.catalog.FilesOfTable(target.relation.folder);
+  RowHider hider(*of_table, target);
   size_t current = 0;
   std::vector<uint64_t> rows;
   while (true) {

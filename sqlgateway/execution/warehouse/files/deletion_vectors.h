@@ -13,8 +13,8 @@
 
 namespace tusk::sql::warehouse {
 
-// Returns the value that the column tusk_file has for the file's rows.
-std::string UrlOfFile(const Target& target, const tables::DataFile& file);
+// Returns the value that the column tusk_file has for the file's rows. `source` is that of BorrowedTables.
+std::string UrlOfFile(const Target& target, const tables::DataFile& file, const std::string& source = "dfs://");
 
 // Returns the number of rows that the file's deletion vector hides.
 Result<uint64_t> HiddenRowsOf(const tables::DataFile& file);

@@ -241,6 +241,9 @@ Result<T> NameResolver::ByColumns(const catalog::Relation& table, const Status& 
 Result<tables::SnapshotPtr> NameResolver::Described(const catalog::Relation& table) {
   auto own = Snapshot(table);
   if (!IsDenied(own.status())) return own;
+  const Result<bool> holds = access_.Holds(access_.Of(table), reader(), catalog::AllPrivileges(catalog::ObjectType::kTable));
+  NoteIfReadFailure(holds.status());
+  if (holds.ok() && *holds) return SnapshotEvenUnreadable(table);
   return ByColumns<tables::SnapshotPtr>(table, own.status(), [&] { return Committed(table); });
 }
 

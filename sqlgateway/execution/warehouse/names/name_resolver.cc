@@ -272,7 +272,7 @@ Result<tables::SnapshotPtr> NameResolver::WithOwnChanges(const std::string& fold
   Result<tables::SnapshotPtr> seen = transaction_.See(folder, committed);
   TableChange* const change = transaction_.Find(folder);
   if (seen.ok() && change != nullptr && committed->version > change->base) {
-    if (const Status fits = CheckLogAllowsRebase(catalog_.files(), *change, committed); fits.ok()) {
+    if (const Status fits = CheckLogAllowsRebase(*catalog_.FilesOfTable(folder), *change, committed); fits.ok()) {
       change->Rebase(committed);
     } else {
       seen = fits;
@@ -299,6 +299,7 @@ void NameResolver::BeginStatement() {
   read_.clear();
   views_.clear();
   lent_.clear();
+  borrowed_.EndLoans();
   read_relations_.clear();
   view_path_.clear();
   seen_.clear();
@@ -317,6 +318,7 @@ uint64_t NameResolver::bytes() const {
 
 void NameResolver::ForgetMarks() {
   marks_.clear();
+  borrowed_.EndLoans();
   hidden_.reset();
   in_statement_ = keeps_ = false;
 }

@@ -16,6 +16,7 @@
 #include "sqlgateway/execution/engine/engine.h"
 #include "sqlgateway/execution/warehouse/names/mention_index.h"
 #include "sqlgateway/execution/warehouse/privileges/access_control.h"
+#include "sqlgateway/execution/warehouse/privileges/borrowed_tables.h"
 #include "sqlgateway/execution/warehouse/transactions/transaction.h"
 #include "sqlgateway/language/dialect/statement.h"
 #include "sqlgateway/storage/catalog/catalog.h"
@@ -44,9 +45,11 @@ class NameResolver {
         caller_(std::move(caller)),
         transaction_(transaction),
         files_of_(files_of),
+        borrowed_(engine, catalog, transaction, files_of),
         access_(catalog, transaction, std::move(files_of)) {}
 
   AccessControl& access() { return access_; }
+  BorrowedTables& borrowed() { return borrowed_; }
   engine::Engine& engine() { return engine_; }
   catalog::Catalog& catalog() { return catalog_; }
   const Transaction& transaction() const { return transaction_; }
@@ -87,7 +90,7 @@ class NameResolver {
 
   // As this session sees it.
   Result<tables::SnapshotPtr> Snapshot(const catalog::Relation& relation);
-  // The same for the catalogue, which shows a table also to who may read some of its columns.
+  // The same for the catalogue, which shows a table also to who holds any privilege on it or on its columns.
   Result<tables::SnapshotPtr> Described(const catalog::Relation& relation);
   // Like Snapshot, but all tables of a statement are read as of one moment. If a table changes before the next one is read, the
   // statement fails and moved() is true. Running it again then succeeds.
@@ -207,6 +210,7 @@ class NameResolver {
   std::map<std::string, tables::SnapshotPtr> seen_;  // by folder
   std::map<dialect::Name, std::string> read_relations_;
   const FilesOfUser files_of_;
+  BorrowedTables borrowed_;
   AccessControl access_;
   MentionIndex mentions_;
   std::optional<bool> is_gateway_superuser_;

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "sqlgateway/execution/warehouse/privileges/borrowed_tables.h"
 #include "sqlgateway/storage/catalog/stored_privileges.h"
 #include "sqlgateway/storage/tables/log_names.h"
 
@@ -16,11 +17,19 @@ Result<std::optional<catalog::Relation>> LookUpRelation(std::shared_ptr<dfs::Fil
   return catalog.Find(schema, name);
 }
 
-Status CheckMayInsert(dfs::FileSystem& files, const std::string& user, const std::string& folder) {
+Status CheckMayInsert(dfs::FileSystem& files, const std::string& user, const FilesOfUser& files_of, const std::string& path,
+                      const catalog::Relation& table) {
   constexpr uint8_t kWriteAndEnter = 3;
-  TUSK_TRY(files.CheckAccess(tables::LogFolder(folder), kWriteAndEnter));
-  TUSK_ASSIGN(const catalog::AccessList list, catalog::ReadAccessList(files, folder, catalog::ObjectType::kTable));
-  TUSK_ASSIGN(const bool holds, catalog::HoldsAny(files, folder, list, user, catalog::privilege::kInsert));
+  const Securable object{
+      .schema = table.schema, .name = table.name, .path = table.folder, .owner = table.definition ? "" : table.owner};
+  const Result<std::string> lender = FindLender(files, user, files_of, path, object, catalog::privilege::kInsert);
+  if (const auto error = DecodeSqlError(lender.status().message()))
+    return Status(Code::kPermissionDenied,
+                  error->hint.empty() ? "the table's owner has not granted INSERT" : error->message + ". " + error->hint);
+  if (!lender.ok() || !lender->empty()) return lender.status();
+  TUSK_TRY(files.CheckAccess(tables::LogFolder(table.folder), kWriteAndEnter));
+  TUSK_ASSIGN(const catalog::AccessList list, catalog::ReadAccessList(files, table.folder, catalog::ObjectType::kTable));
+  TUSK_ASSIGN(const bool holds, catalog::HoldsAny(files, table.folder, list, user, catalog::privilege::kInsert));
   return holds ? OkStatus() : Status(Code::kPermissionDenied, "the table's owner has not granted INSERT");
 }
 

@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 
+#include "sqlgateway/execution/warehouse/privileges/access_control.h"
 #include "sqlgateway/storage/catalog/catalog.h"
 
 namespace tusk::sql::warehouse {
@@ -15,7 +16,8 @@ namespace tusk::sql::warehouse {
 Result<std::optional<catalog::Relation>> LookUpRelation(std::shared_ptr<dfs::FileSystem> files, const std::string& path,
                                                         const std::string& schema, const std::string& name);
 
-// Fails with kPermissionDenied unless `user`, who is the user of `files`, may insert into the table in `folder`.
-Status CheckMayInsert(dfs::FileSystem& files, const std::string& user, const std::string& folder);
+// Fails with kPermissionDenied unless `user`, who is the user of `files`, may insert into the table.
+Status CheckMayInsert(dfs::FileSystem& files, const std::string& user, const FilesOfUser& files_of, const std::string& path,
+                      const catalog::Relation& table);
 
 }  // namespace tusk::sql::warehouse

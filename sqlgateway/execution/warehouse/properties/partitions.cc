@@ -81,7 +81,9 @@ Result<Written> RouteToPartitions(Context& context, const Target& table, const W
   }
   // No log has ever named these files. One that stays is left to VACUUM.
   for (const tables::DataFile& file : written.files)
-    (void)context.catalog.files().Delete(table.relation.folder + "/" + file.path, false, dfs::Trash::kSkip).ok();
+    (void)context.catalog.FilesOfTable(table.relation.folder)
+        ->Delete(table.relation.folder + "/" + file.path, false, dfs::Trash::kSkip)
+        .ok();
   if (routed != written.rows)
     return Refuse(sqlstate::kCheck, "no partition of relation \"" + table.relation.name + "\" found for row",
                   "Add a partition with CREATE TABLE ... PARTITION OF.");

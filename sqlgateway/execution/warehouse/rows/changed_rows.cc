@@ -63,8 +63,9 @@ class ChangeWriter {
       for (const tables::DataFile& file : change->added) uncommitted.insert(file.path);
     }
     const bool has_vectors = tables::WritesDeletionVectors(table_.protocol, table_.metadata);
+    const std::string source = context_.names.borrowed().SourceOf(target_.relation.folder);
     for (const tables::DataFile& file : table_.files) {
-      const auto lost = lost_rows.find(UrlOfFile(target_, file));
+      const auto lost = lost_rows.find(UrlOfFile(target_, file, source));
       if (lost == lost_rows.end()) continue;
       TUSK_TRY(PlanFile(file, lost->second, has_vectors && !uncommitted.contains(file.path)));
     }

@@ -195,7 +195,7 @@ Result<bool> CatchUp(catalog::Catalog& catalog, const std::string& folder, table
   }
   // Letters may have been flushed by somebody else since their table was read.
   for (bool changed = source.has_value();; changed = true) {
-    const auto end = EndOfUnflushed(catalog.files(), folder, *table);
+    const auto end = EndOfUnflushed(*catalog.FilesOfTable(folder), folder, *table);
     if (end.ok() && !*end) return changed;
     if (end.ok()) {
       TUSK_TRY(flush(folder, **end));

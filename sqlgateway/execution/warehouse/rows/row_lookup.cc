@@ -220,10 +220,12 @@ Result<std::string> RowLookup::Candidates(TemporaryTables& queries, const Target
       TUSK_ASSIGN(fetched, queries.Keep("SELECT " + IndexedColumns(table, HashOfValues(probes), 0) + " FROM " +
                                         StoredRows(context, table, {})));
     }
-    urls += FormatSql(" WHEN {} THEN {}", searched->number, SqlString(UrlOfFile(table, file)));
+    urls += FormatSql(" WHEN {} THEN {}", searched->number,
+                      SqlString(UrlOfFile(table, file, context.names.borrowed().SourceOf(table.relation.folder))));
     ++indexed_searches_;
     if (std::ranges::none_of(searched->parts, [&](const auto& part) { return part->MayHaveAny(hashes); })) continue;
-    TUSK_ASSIGN(const tables::RowRanges hidden, ReadHiddenRows(context.catalog.files(), table, file));
+    TUSK_ASSIGN(const tables::RowRanges hidden,
+                ReadHiddenRows(*context.catalog.FilesOfTable(table.relation.folder), table, file));
     for (const auto& part : searched->parts) TUSK_TRY(part->CopyMatches(hashes, hidden, fetched.substr(fetched.rfind('.') + 1)));
   }
   const std::string others = StoredRows(context, table, std::move(scanned));

@@ -173,7 +173,8 @@ Result<Target> TargetOf(Context& context, TableChange& change) {
   if (!change.base_snapshot && change.base >= 0) {
     auto base = context.catalog.Snapshot(change.folder);
     if (base.ok() && (*base)->version != change.base)
-      base = tables::AtVersion(context.catalog.files(), change.folder, context.catalog.format(), change.base);
+      base =
+          tables::AtVersion(*context.catalog.FilesOfTable(change.folder), change.folder, context.catalog.format(), change.base);
     TUSK_ASSIGN(change.base_snapshot, std::move(base));
   }
   TUSK_ASSIGN(auto snapshot, context.transaction.See(change.folder, change.base_snapshot));

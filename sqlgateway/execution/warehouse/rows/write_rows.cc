@@ -63,9 +63,11 @@ Result<Target> OpenForWrite(Context& context, const dialect::Name& name, catalog
   TUSK_ASSIGN(const catalog::Relation table, context.names.GetTable(name));
   namespace privilege = catalog::privilege;
   AccessControl& access = context.names.access();
-  for (const catalog::Privileges one : {privilege::kInsert, privilege::kUpdate, privilege::kDelete, privilege::kTruncate}) {
+  for (const catalog::Privileges one :
+       {privilege::kSelect, privilege::kInsert, privilege::kUpdate, privilege::kDelete, privilege::kTruncate}) {
     if ((needed & one) != 0) TUSK_TRY(access.Require(access.Of(table), context.user, one));
   }
+  if (needed != 0) TUSK_TRY(context.names.borrowed().Borrow(access.Of(table), context.user, needed & privilege::kChangeRows));
   TUSK_TRY(access.PrepareForWriter(table, context.user));
   TUSK_ASSIGN(auto snapshot, context.names.ConsistentSnapshot(table));
   if (needed != 0 && MaterializedViewOf(snapshot->metadata))
@@ -78,7 +80,8 @@ Result<Target> OpenForWrite(Context& context, const dialect::Name& name, catalog
 
 std::string RowSource(Context& context, const Target& target, const std::vector<tables::DataFile>* files) {
   const std::string stored = files != nullptr ? StoredRows(context, target, *files)
-                                              : context.names.Mark({target.snapshot, target.relation.folder, true});
+                                              : context.names.Mark({target.snapshot, target.relation.folder, true,
+                                                                    context.names.borrowed().SourceOf(target.relation.folder)});
   std::string list;
   for (const tables::Field& field : target.snapshot->metadata.fields) {
     const Sql column = SqlName(field.name);
@@ -147,7 +150,8 @@ bool FillNumbers(Context& context, const Target& target, std::vector<std::string
     const tables::Field& field = target.snapshot->metadata.fields[i];
     if (!IsSerial(field)) continue;
     const std::string next = FormatSql("((SELECT coalesce(max({}), 0) FROM {}) + row_number() OVER ())", SqlName(field.name),
-                                       RawSql(context.names.Mark({target.snapshot, target.relation.folder})));
+                                       RawSql(context.names.Mark({target.snapshot, target.relation.folder, false,
+                                                                  context.names.borrowed().SourceOf(target.relation.folder)})));
     std::string& value = (*values)[i];
     value = value.empty() ? next : "coalesce(" + value + ", " + next + ")";
     filled = true;

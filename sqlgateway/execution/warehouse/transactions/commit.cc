@@ -16,6 +16,7 @@
 #include "sqlgateway/execution/warehouse/rows/row_log.h"
 #include "sqlgateway/execution/warehouse/rows/unique_keys.h"
 #include "sqlgateway/execution/warehouse/sequences.h"
+#include "sqlgateway/execution/warehouse/transactions/commit_rights.h"
 #include "sqlgateway/execution/warehouse/transactions/commit_step.h"
 #include "sqlgateway/execution/warehouse/transactions/lock_conflicts.h"
 #include "sqlgateway/execution/warehouse/transactions/table_locks.h"
@@ -46,7 +47,8 @@ Result<std::vector<tables::Change>> ChangesOf(Context& context) {
     one.only_checks = change.OnlyLocks();
     if (context.HasBackgroundFile()) one.await_files = [&context] { return context.AwaitDataFile(); };
     if (!one.base && change.base >= 0) {
-      auto base = tables::AtVersion(context.catalog.files(), change.folder, context.catalog.format(), change.base);
+      auto base =
+          tables::AtVersion(*context.catalog.FilesOfTable(change.folder), change.folder, context.catalog.format(), change.base);
       if (base.status().code() == Code::kNotFound) return ConcurrentUpdate(base.status().message());
       TUSK_ASSIGN(one.base, std::move(base));
     }
@@ -168,7 +170,6 @@ Status Commit(Context& context, const std::vector<dfs::RenameStep>& file_moves) 
   if (file_moves.empty() && transaction.names().empty() && transaction.rights().empty() && transaction.remote_catalog().empty() &&
       std::ranges::all_of(transaction.tables(), &TableChange::OnlyLocks))
     return transaction.Clear(), OkStatus();
-  dfs::FileSystem& files = context.catalog.files();
   TUSK_TRY(VerifyKeys(context));
   TUSK_ASSIGN(auto changes, ChangesOf(context));
   RecordUsedTables(context, &changes);
@@ -192,7 +193,7 @@ Status Commit(Context& context, const std::vector<dfs::RenameStep>& file_moves) 
     return planned;
   };
   const Result<tables::Committed> committed =
-      tables::CommitWith(files, changes, context.id, context.user, context.catalog.format(), plan);
+      CommitWithRights(context, changes, plan, moves.steps.empty() && !step.changes_privileges());
   context.names.ForgetMarks();
   // A NameNode whose disk is nearly full takes nothing but deletions, so nothing can conflict with this one.
   if (only_drops && committed.status().code() == Code::kSafeMode) {

@@ -185,7 +185,8 @@ Status NameResolver::CompareUsedTables() {
 
 Result<int64_t> NameResolver::TimeOfOvertaking(const std::string& folder, const TableUse& use) {
   TUSK_ASSIGN(const tables::SnapshotPtr newest, catalog_.Snapshot(folder));
-  if (newest->metadata.id == use.table_id) return TimeOfNextGeneration(catalog_.files(), folder, use.generation_version);
+  if (newest->metadata.id == use.table_id)
+    return TimeOfNextGeneration(*catalog_.FilesOfTable(folder), folder, use.generation_version);
   const auto& bindings = transaction_.reads().bindings;
   const auto bound = std::ranges::find(
       bindings, folder, [this](const auto& binding) { return catalog_.FolderOf(binding.first.schema, binding.first.name); });

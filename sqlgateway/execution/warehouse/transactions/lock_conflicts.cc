@@ -40,7 +40,7 @@ Status CheckOvertakenTables(Context& context, bool fails_readers) {
 
 Status CheckWritersOfReadTable(Context& context, const std::string& folder, int64_t read_version, int64_t newest_version) {
   for (int64_t version = read_version + 1; version <= newest_version; ++version) {
-    const auto entry = tables::ReadCommitFile(context.catalog.files(), folder, tables::CommitName(version));
+    const auto entry = tables::ReadCommitFile(*context.catalog.FilesOfTable(folder), folder, tables::CommitName(version));
     if (entry.status().code() == Code::kNotFound) return ConcurrentUpdate(folder + " has changed beyond what its log keeps.");
     TUSK_TRY(entry.status());
     for (const auto& [locked, use] : context.transaction.uses()) {
@@ -81,7 +81,7 @@ Status CheckSourceOfStatement(Context& context, const std::string& folder, const
                     std::back_inserter(step->conditions));
   if (GenerationOfTable(**newest) == GenerationOfTable(read)) return OkStatus();
   for (int64_t version = read.version + 1; version <= (*newest)->version; ++version) {
-    const auto entry = tables::ReadCommitFile(context.catalog.files(), folder, tables::CommitName(version));
+    const auto entry = tables::ReadCommitFile(*context.catalog.FilesOfTable(folder), folder, tables::CommitName(version));
     if (entry.status().code() == Code::kNotFound) return Overtaken(folder);
     TUSK_TRY(entry.status());
     const auto is_used = [&entry](const tables::Change& change) {

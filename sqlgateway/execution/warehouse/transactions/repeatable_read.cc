@@ -12,9 +12,9 @@ namespace tusk::sql::warehouse {
 namespace {
 
 // A commit that took very long may have been published after the transaction read one of its tables without it.
-Status CheckDoubtfulVersions(dfs::FileSystem& files, const TransactionState& state) {
+Status CheckDoubtfulVersions(const catalog::Catalog& catalog, const TransactionState& state) {
   for (const auto& [folder, version] : state.doubtful_versions) {
-    const auto now = tables::ReadVersionAt(files, folder, version, state.snapshot_ms);
+    const auto now = tables::ReadVersionAt(*catalog.FilesOfTable(folder), folder, version, state.snapshot_ms);
     if (IsReadFailure(now.status())) return now.status();
     if (!now.ok() || now->version == version) continue;
     return ConcurrentUpdate("A commit to " + folder + " that began before this transaction has ended after the table was read.");
@@ -43,8 +43,8 @@ Result<tables::SnapshotPtr> NameResolver::AtTransactionSnapshot(const std::strin
     return known->second;
 
   TUSK_ASSIGN(const tables::VersionAtMoment found,
-              tables::ReadVersionAt(catalog_.files(), folder, newest->version, state.snapshot_ms));
-  TUSK_TRY(CheckDoubtfulVersions(catalog_.files(), state));
+              tables::ReadVersionAt(*catalog_.FilesOfTable(folder), folder, newest->version, state.snapshot_ms));
+  TUSK_TRY(CheckDoubtfulVersions(catalog_, state));
   const std::pair doubtful(folder, found.version);
   if (found.unpublished_ms != 0 && std::ranges::count(state.doubtful_versions, doubtful) == 0)
     state.doubtful_versions.push_back(doubtful);
@@ -54,7 +54,8 @@ Result<tables::SnapshotPtr> NameResolver::AtTransactionSnapshot(const std::strin
     return Overtaken(state.frozen_by);
   tables::SnapshotPtr snapshot = newest;
   if (found.version != newest->version) {
-    TUSK_ASSIGN(snapshot, tables::AtVersion(catalog_.files(), folder, catalog_.format(), std::max<int64_t>(found.version, 0)));
+    TUSK_ASSIGN(snapshot, tables::AtVersion(*catalog_.FilesOfTable(folder), folder, catalog_.format(),
+                                            std::max<int64_t>(found.version, 0)));
   }
   if (found.version < 0) {
     // As in PostgreSQL, a table that was created later exists, but has no rows.

@@ -27,7 +27,7 @@ Status LockFolder(Context& context, const std::string& folder, LockPurpose purpo
 }
 
 Status GuardRetiredTable(Context& context, const std::string& folder, const TableUse& use, std::vector<tables::Change>* changes) {
-  dfs::FileSystem& files = context.catalog.files();
+  const std::shared_ptr<dfs::FileSystem> files = context.catalog.FilesOfTable(folder);
   const auto newest = context.catalog.Snapshot(folder);
   if (newest.status().code() != Code::kNotFound) TUSK_TRY(newest.status());
   if (!newest.ok() || (*newest)->metadata.id != use.table_id)
@@ -36,8 +36,8 @@ Status GuardRetiredTable(Context& context, const std::string& folder, const Tabl
   if (MaterializedViewOf((*newest)->metadata)) return OkStatus();
   const tables::Change check{
       .folder = folder, .base = *newest, .added = {}, .removed = {}, .depends_on_all_rows = true, .only_checks = true};
-  TUSK_TRY(CheckCommitsSince(files, use.version, check));
-  TUSK_ASSIGN(const bool is_fenced, FenceFlushedRowLog(files, folder, **newest));
+  TUSK_TRY(CheckCommitsSince(*files, use.version, check));
+  TUSK_ASSIGN(const bool is_fenced, FenceFlushedRowLog(*files, folder, **newest));
   if (!is_fenced) return ConcurrentUpdate("`tusk ingest` has added rows to " + folder + " since this transaction read it.");
   auto change = std::ranges::find(*changes, folder, &tables::Change::folder);
   if (change == changes->end()) change = changes->insert(change, check);
@@ -109,7 +109,7 @@ Result<tables::SnapshotPtr> NewestWithChange(Context& context, const TableChange
   TUSK_TRY(newest.status());
   Transaction rebased = context.transaction;
   TUSK_ASSIGN(tables::SnapshotPtr seen, rebased.See(change.folder, *newest));
-  if (change.NeedsLogToRebase()) TUSK_TRY(CheckLogAllowsRebase(context.catalog.files(), change, *newest));
+  if (change.NeedsLogToRebase()) TUSK_TRY(CheckLogAllowsRebase(*context.catalog.FilesOfTable(change.folder), change, *newest));
   return seen;
 }
 

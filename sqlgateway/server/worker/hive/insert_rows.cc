@@ -75,6 +75,8 @@ Result<uint64_t> WriteExternalTable(Work& work, FileChanges& files, const HiveTa
   }
   TUSK_ASSIGN(const hive::FileFormat format, hive::FileFormatOf(table.properties));
   TUSK_TRY(CheckOutsideOfTables(work, table.location()));
+  TUSK_TRY(warehouse::RequireWriteAccess(work.catalog.files(), table.location(),
+                                         "Its owner can make it a Delta table, or give you that access with tusk dfs -setfacl."));
   TUSK_ASSIGN(const std::string staging, files.NewDirectoryIn(table.location()));
   TUSK_ASSIGN(const WrittenFiles written, WriteHiveFiles(work, staging, format, rows, table.partition_count));
   std::map<PartitionKey, std::vector<NewFile>> filled;

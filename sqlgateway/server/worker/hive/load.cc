@@ -84,6 +84,8 @@ Result<Outcome> RunHive(Work& work, FileChanges& files, const hive::Load& load) 
   TUSK_TRY(hive::FileFormatOf(table.properties).status());
   TUSK_TRY(table.is_external() ? CheckOutsideOfTables(work, table.location())
                                : warehouse::OpenForWrite(work, table.name(), catalog::privilege::kInsert).status());
+  TUSK_TRY(warehouse::RequireWriteAccess(work.catalog.files(), table.location(),
+                                         "Use COPY or INSERT, or let its owner give you that access with tusk dfs -setfacl."));
   ListedFiles found;
   if (load.local) {
     TUSK_ASSIGN(const std::string staging, files.NewDirectoryIn(table.location()));

@@ -1,8 +1,10 @@
 // COPY FROM STDIN and COPY TO STDOUT. Files of the DFS are in copy_files.cc.
+#include <algorithm>
 #include <utility>
 
 #include "common/base/try.h"
 #include "sqlgateway/execution/engine/formats/text_table.h"
+#include "sqlgateway/execution/warehouse/rows/batch_load.h"
 #include "sqlgateway/execution/warehouse/rows/copy_rows.h"
 #include "sqlgateway/server/worker/operations/copy_files.h"
 #include "sqlgateway/server/worker/operations/operations.h"
@@ -11,7 +13,32 @@
 namespace tusk::sql::worker {
 namespace {
 
+// This is how a grantee's stream writes a table.
+Result<Outcome> CopyBatches(Work& work, const dialect::Copy& copy) {
+  if (!work.is_alone || copy.options.size() != 1 || !copy.columns.empty() || !copy.where.empty()) {
+    return Refuse(sqlstate::kNotSupported, "COPY with the format " + std::string(warehouse::kBatchLoadFormat) +
+                                               " runs outside a transaction, and takes no columns, condition or other option");
+  }
+  TUSK_TRY(warehouse::OpenForWrite(work, *copy.table, catalog::privilege::kInsert).status());
+  work.copy_in.begin(0, true);
+  std::string bytes;
+  for (std::string more = work.copy_in.next(); !more.empty(); more = work.copy_in.next()) {
+    if (bytes.size() + more.size() > warehouse::kMaxBatchLoadBytes)
+      return Refuse("54000", "the batches have more than " + std::to_string(warehouse::kMaxBatchLoadBytes) + " bytes",
+                    "Use smaller batches.");
+    bytes += more;
+  }
+  TUSK_ASSIGN(warehouse::BatchLoad load, warehouse::DecodeBatchLoad(std::exchange(bytes, {})));
+  load.table.name = *copy.table;
+  TUSK_TRY(warehouse::LoadBatches(work, load));
+  return Outcome{"COPY", nullptr, true, 0};
+}
+
 Result<Outcome> CopyFromStdin(Work& work, const dialect::Copy& copy) {
+  const auto names_batches = [](const auto& option) {
+    return option.first == "format" && option.second == warehouse::kBatchLoadFormat;
+  };
+  if (std::ranges::any_of(copy.options, names_batches)) return CopyBatches(work, copy);
   TUSK_TRY(work.names.Get(*copy.table).status());
   TUSK_ASSIGN(const warehouse::Target target, warehouse::OpenForWrite(work, *copy.table, catalog::privilege::kInsert));
   TUSK_ASSIGN(const std::vector<size_t> columns, warehouse::PlacesOf(target, copy.columns));

@@ -119,7 +119,9 @@ std::string QueryOfVanishedKeys(Work& work, const warehouse::Target& target, con
 Status ChangeReferringRows(Work& work, const tables::Metadata& referenced, const VanishedKeys& vanished) {
   const auto& [table, key] = *vanished.referring;
   const char action = vanished.is_update ? key.on_update : key.on_delete;
-  TUSK_ASSIGN(const warehouse::Target target, warehouse::OpenTarget(work, table));
+  const bool deletes = action == 'c' && !vanished.is_update;
+  TUSK_ASSIGN(const warehouse::Target target,
+              warehouse::OpenForWrite(work, table, deletes ? catalog::privilege::kDelete : catalog::privilege::kUpdate));
   dialect::Update update{.table = table, .alias = "referring", .from = vanished.table + " AS vanished"};
   for (size_t i = 0; i < key.columns.size(); ++i) {
     const std::string number = std::to_string(i);
@@ -133,7 +135,7 @@ Status ChangeReferringRows(Work& work, const tables::Metadata& referenced, const
                                                   : action == 'd' ? warehouse::DefaultOf(target.snapshot->metadata.fields[column])
                                                                   : "NULL"});
   }
-  if (action != 'c' || vanished.is_update) return Run(work, update).status();
+  if (!deletes) return Run(work, update).status();
   return Run(work, dialect::Delete{.table = table, .alias = update.alias, .using_tables = update.from, .where = update.where})
       .status();
 }

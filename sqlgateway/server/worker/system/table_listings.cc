@@ -31,8 +31,8 @@ CatalogRows TableVersionRows(SystemCatalog& catalog, const engine::VirtualScan& 
     const bool shows_statements = MaySelectAll(catalog, table);
     for (int64_t version = newest; version > std::max<int64_t>(newest - kMaxListedVersions, -1); --version) {
       auto commit = tables::ReadCommitFile(catalog.catalog().files(), table.folder, tables::CommitName(version));
-      // Older entries have passed the log's retention.
-      if (commit.status().code() == Code::kNotFound) break;
+      // Older entries have passed the log's retention. A transaction that changes the table has its snapshot without that right.
+      if (commit.status().code() == Code::kNotFound || commit.status().code() == Code::kPermissionDenied) break;
       const tables::CommitInfo info = warehouse::OrThrow(std::move(commit)).info;
       const int64_t time_ms = info.in_commit_ms.value_or(info.time_ms);
       rows.push_back(MakeRow(table.oid, version, time_ms == 0 ? std::nullopt : std::optional(time_ms),

@@ -51,19 +51,37 @@ TEST_F(RightsTest, GrantsAddToWhatAUserHas) {
   Change(Kind::kGrant, "joe", granted::kInsert);
   Change(Kind::kGrant, "joe", granted::kSelect);
   EXPECT_EQ(LettersOf("joe"), "ar");
-  EXPECT_EQ(AccessOf("joe"), "rwx rw-");
+  EXPECT_EQ(AccessOf("joe"), "r-x r--");
 }
 
-TEST_F(RightsTest, FilesStayWritableUntilTheLastWritingPrivilegeIsRevoked) {
+TEST_F(RightsTest, NoSetOfPrivilegesGivesMoreAccessThanSelect) {
+  Change(Kind::kRestrict, kPublicGrantee, 0);
+  const catalog::Privileges all = catalog::AllPrivileges(ObjectType::kTable);
+  for (catalog::Privileges held = 0; held <= all; ++held) {
+    Change(Kind::kRevoke, "joe", all);
+    Change(Kind::kGrant, "joe", held);
+    EXPECT_EQ(LettersOf("joe"), catalog::PrivilegeLetters(held));
+    EXPECT_EQ(AccessOf("joe"), (held & granted::kSelect) != 0 ? "r-x r--" : "none none") << LettersOf("joe");
+  }
+}
+
+TEST_F(RightsTest, WriteAccessFromSetfaclOutlastsGrantsToOthers) {
+  Change(Kind::kRestrict, kPublicGrantee, 0);
+  SetAclByHand("user:spark:rwx");
+  Change(Kind::kGrant, "joe", granted::kInsert);
+  Change(Kind::kGrant, kPublicGrantee, granted::kSelect);
+  EXPECT_EQ(AccessOf("spark"), "rwx none");
+}
+
+TEST_F(RightsTest, RevokeTakesOnlyWhatItNames) {
   Change(Kind::kGrant, "joe", granted::kSelect | granted::kInsert | granted::kDelete);
   Change(Kind::kRevoke, "joe", granted::kInsert);
   EXPECT_EQ(LettersOf("joe"), "rd");
-  EXPECT_EQ(AccessOf("joe"), "rwx rw-");
   Change(Kind::kRevoke, "joe", granted::kDelete);
   EXPECT_EQ(AccessOf("joe"), "r-x r--");
   Change(Kind::kRevoke, "joe", granted::kSelect);
   EXPECT_EQ(AccessOf("joe"), "none none");
-  EXPECT_TRUE(files_.ListXattrs("/shop/orders")->empty());
+  EXPECT_EQ(*files_.ListXattrs("/shop/orders"), std::vector<std::string>{catalog::kNarrowAccessAttribute});
 }
 
 TEST_F(RightsTest, EverybodyKeepsReadingWhenWritingIsRevoked) {
@@ -78,7 +96,7 @@ TEST_F(RightsTest, AGranteeAlsoHoldsWhatPublicHoldsAndLosesItWithPublic) {
   Change(Kind::kGrant, "joe", granted::kSelect);
   Change(Kind::kGrant, kPublicGrantee, granted::kUpdate);
   EXPECT_EQ(LettersOf("joe"), "rw");
-  EXPECT_EQ(AccessOf("joe"), "rwx rw-");
+  EXPECT_EQ(AccessOf("joe"), "r-x r--");
   Change(Kind::kRevoke, kPublicGrantee, granted::kSelect | granted::kUpdate);
   EXPECT_EQ(LettersOf("joe"), "r");
   EXPECT_EQ(AccessOf("joe"), "r-x r--");
@@ -94,10 +112,10 @@ TEST_F(RightsTest, AnEntryWithoutAnAttributeStandsForAllThatItsAccessAllows) {
   EXPECT_EQ(LettersOf("eve"), "");
 }
 
-TEST_F(RightsTest, AnAttributeGivesNoMoreThanTheAclAllows) {
+TEST_F(RightsTest, AnAttributeGivesNoMoreThanTheAclAllowsUnlessTheOwnerHasGranted) {
   SetAclByHand("user:joe:r-x");
   for (const char* user : {"joe", "bob"}) {
-    const dfs::Xattr attribute = catalog::PrivilegeAttribute(user, granted::kSelect | granted::kDelete);
+    const dfs::Xattr attribute = catalog::PrivilegeAttribute(ObjectType::kTable, user, granted::kSelect | granted::kDelete);
     ASSERT_TRUE(files_.SetXattr("/shop/orders", attribute, dfs::XattrWrite::kAny).ok());
     EXPECT_EQ(LettersOf(user), "r");
   }
