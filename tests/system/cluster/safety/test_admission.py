@@ -8,10 +8,11 @@ import ssl
 import struct
 import subprocess
 import tempfile
+from pathlib import Path
 
 import pytest
 from local_cluster import LocalCluster, set_flags
-from strangers import as_account
+from strangers import OTHER_ADDRESSES, OWN_ADDRESS, as_account, in_network, two_machines
 from waiting import wait_until
 
 pytestmark = pytest.mark.ci
@@ -135,3 +136,29 @@ def test_idle_strangers_do_not_displace_the_connection_of_the_owner(cluster):
             assert ask(server, "/healthz", {})[0] == 200
         owner.request("GET", "/status.json")
         assert owner.getresponse().status == 200
+
+
+@needs_root
+def test_a_collector_takes_syslog_only_from_trusted_networks(programs, tmp_path):
+    (tmp_path / "collect.toml").write_text(f'spool = "spool"\n[flows.relay]\nsyslog = "{OWN_ADDRESS}:5514"\nto = "/logs"\n')
+    # No cluster is there, so the messages stay in the spool.
+    tusk = [programs / "tusk", "--set", f"dfs.namenode_address={OWN_ADDRESS}:8020"]
+    with two_machines() as other_machine, contextlib.ExitStack() as stack:
+        unasked = subprocess.run([*tusk, "collect", "collect.toml"], cwd=tmp_path, capture_output=True, text=True, timeout=60, check=False)
+        assert unasked.returncode != 0 and "security.trusted_networks" in unasked.stderr
+        command = [*tusk, "--set", f"security.trusted_networks={OTHER_ADDRESSES[1]}", "collect", "collect.toml"]
+        stack.callback(stack.enter_context(subprocess.Popen(command, cwd=tmp_path)).kill)
+        wait_until(lambda: ":158A " in Path("/proc/thread-self/net/udp").read_text(), "it listens")
+        with in_network(other_machine):
+            for address in OTHER_ADDRESSES:
+                for kind in socket.SOCK_DGRAM, socket.SOCK_STREAM:
+                    with socket.socket(type=kind) as sender:
+                        sender.bind((address, 0))
+                        sender.connect((OWN_ADDRESS, 5514))
+                        sender.sendall(f"<13>Jan  1 00:00:00 host app: from {address}\n".encode())
+
+        def spooled(address):
+            return sum(file.read_bytes().count(f"from {address}".encode()) for file in (tmp_path / "spool").rglob("*") if file.is_file())
+
+        wait_until(lambda: spooled(OTHER_ADDRESSES[1]) == 2, "both messages of the trusted sender are in the spool")
+        assert spooled(OTHER_ADDRESSES[0]) == 0
