@@ -18,7 +18,7 @@
 namespace tusk::storage {
 namespace {
 
-constexpr mode_t kModeBits = 07777, kParentMode = 0755;
+constexpr mode_t kModeBits = 07777, kParentMode = 0711;
 
 // Holds a file by its identity, so that nobody can exchange it between a check and a change.
 class PinnedFile {
@@ -74,7 +74,7 @@ bool IsHomeDirectory(const struct stat& directory) {
   });
 }
 
-// The parents hold only names, and the directories of other daemons may come to lie in them.
+// Others may pass the parents, because the directories and sockets of other daemons may come to lie in them.
 Status CreateWithMode(const std::string& path, mode_t mode) {
   std::vector<std::string> missing;
   for (std::string level = path; ::access(level.c_str(), F_OK) != 0 && errno == ENOENT; level = ParentPath(level)) {

@@ -37,13 +37,13 @@ class PrivateFiles : public ::testing::Test {
   const testing::TemporaryFolder scratch_;
 };
 
-TEST_F(PrivateFiles, ANewDirectoryIsPrivateUnderAnyUmaskAndItsParentsAreNot) {
+TEST_F(PrivateFiles, ANewDirectoryIsPrivateUnderAnyUmaskAndItsParentsCanBePassed) {
   for (const mode_t umask : {0U, 022U, 077U}) {
     ::umask(umask);
     const std::string parent = std::to_string(umask);
     ASSERT_EQ(Make(parent + "/data/"), OkStatus());
     EXPECT_EQ(ModeOf(parent + "/data"), 0700U);
-    EXPECT_EQ(ModeOf(parent), 0755U);
+    EXPECT_EQ(ModeOf(parent), 0711U);
   }
 }
 
