@@ -62,10 +62,11 @@ class KnownAccounts {
     if (Entry& entry = entries_[uid];
         !entry.is_pending && Clock::System().Now() >= entry.expiry && pending_ < kMaxAccountLookups) {
       entry.is_pending = true;
+      entry.awaited_until = Clock::System().Now() + kAccountPatience;
       ++pending_;
       std::thread([this, uid] { LookUp(uid); }).detach();
-      looked_up_.wait_for(lock, kAccountPatience, [&] { return !entries_[uid].is_pending; });
     }
+    looked_up_.wait_for(lock, entries_[uid].awaited_until - Clock::System().Now(), [&] { return !entries_[uid].is_pending; });
     const Entry& entry = entries_[uid];
     if (entry.account && Clock::System().Now() < entry.expiry + kLongestAccountAge) return *entry.account;
     return Unavailable("the system has not yet said who the local account " + std::to_string(uid) + " is");
@@ -76,6 +77,7 @@ class KnownAccounts {
     std::optional<Result<LocalAccount>> account;
     TimePoint expiry = TimePoint::min();
     bool is_pending = false;
+    TimePoint awaited_until = {};
   };
 
   void LookUp(uint32_t uid) {

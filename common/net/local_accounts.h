@@ -1,7 +1,7 @@
 // The names and groups of this machine's accounts.
 //
 // The system's databases may be on a slow server, so each lookup has a thread of its own, and its result is kept for two seconds or
-// for a hundred times as long as it took. Only the caller that starts a lookup waits for it, and for a quarter of a second at most.
+// for a hundred times as long as it took. Callers wait only during its first quarter of a second.
 // Thread: any.
 #pragma once
 

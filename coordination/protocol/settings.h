@@ -21,7 +21,7 @@ inline constexpr Setting<std::string> kTlsCertificate{"coordination.tls_certific
 inline constexpr Setting<std::string> kTlsKey{"coordination.tls_key", "", "PEM file with the certificate's key."};
 inline constexpr Setting<std::string> kTlsClientAuthorities{
     "coordination.tls_client_authorities", "",
-    "PEM file with certificates; clients must have one that these have signed. Empty: anybody may connect."};
+    "PEM file with certificates; clients must have one that these have signed. Empty: only trusted accounts and networks."};
 inline constexpr Setting<std::string> kMemberAddress{"coordination.address", "127.0.0.1:2888",
                                                      "Where this coordinator listens for the other coordinators."};
 inline constexpr Setting<std::string> kCoordinatorHttpAddress{"coordination.http_address", "127.0.0.1:50081",
@@ -33,7 +33,7 @@ inline constexpr Setting<std::string> kMembers{
     "coordination.members", "", "coordination.address of all coordinators, with commas; the same for each. Empty: one alone."};
 inline constexpr Setting<std::string> kGroupSecret{"coordination.secret", "",
                                                    "The shared secret of the coordinators, also needed to take backups or change "
-                                                   "members. Empty: anyone who reaches coordination.address may do so."};
+                                                   "members. Empty: whoever coordination.address admits may do so."};
 inline constexpr Setting<Millis> kMinSessionTimeout{"coordination.min_session_timeout", Millis(4'000),
                                                     "Shortest session timeout a client can have.", 100, 3'600'000};
 inline constexpr Setting<Millis> kMaxSessionTimeout{"coordination.max_session_timeout", Millis(40'000),
@@ -46,7 +46,7 @@ inline constexpr Setting<int64_t> kMaxConnections{"coordination.max_connections"
 inline constexpr Setting<Bytes> kMaxRequest{"coordination.max_request", 0xfffff,
                                             "Largest request of a client (ZooKeeper's jute.maxbuffer).", 1 << 10, 30 << 20};
 inline constexpr Setting<std::string> kFourLetterWords{"coordination.four_letter_words", "ruok,srvr,isro,mntr",
-                                                       "Commands that anybody may send to the clients' port; * allows all."};
+                                                       "Commands that need no session at the clients' port; * allows all."};
 inline constexpr Setting<std::string> kSuperDigest{
     "coordination.super_digest", "", "USER:HASH of the superuser, as in ZooKeeper's DigestAuthenticationProvider.superDigest."};
 inline constexpr Setting<Bytes> kLogSegment{"coordination.log_segment", 64 << 20,
