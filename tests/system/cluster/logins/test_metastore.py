@@ -54,6 +54,8 @@ class Metastore(LoginTest):
         ann, bob = self.log_in("ann"), self.log_in("bob")
         ann.create_table(text_table("shop", "t", "n int"))
         ann.add_partition(partition("shop", "t", "1"))
+        self.assertEqual(bob.get_all_tables("shop"), [])
+        self.cluster.sql("ann", "GRANT SELECT ON shop.t TO bob")
         self.assertEqual((bob.get_all_databases(), bob.get_all_tables("shop")), (["default", "shop"], ["t"]))
         table, changed, taken = (bob.get_table("shop", "t") for _ in range(3))
         changed.parameters["k"], taken.owner = "v", "bob"

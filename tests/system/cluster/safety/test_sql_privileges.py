@@ -49,7 +49,7 @@ class SqlPrivileges(unittest.TestCase):
     def test_files_that_a_grantee_writes_belong_to_the_owner(self):
         self.sql("ann", "CREATE SCHEMA w", "CREATE TABLE w.copied (id bigint, note text) PARTITION BY LIST (note)",
                  "CREATE TABLE w.t AS SELECT 4::bigint AS id, 'job' AS note, NULL::date AS day",
-                 "REVOKE ALL ON w.copied FROM PUBLIC", "GRANT SELECT, INSERT ON w.copied TO bob")
+                 "GRANT SELECT ON w.t TO bob", "GRANT SELECT, INSERT ON w.copied TO bob")
         self.sql("bob", "INSERT INTO w.copied VALUES (1, 'sql')", "SET tusk.mode = batch", "INSERT INTO w.copied SELECT 2, 'batch' FROM w.t")
         self.cluster.tusk("job", "submit", BIN / "copy_rows", "w.t", "w.copied", user="bob")
         self.sql(ADMIN, "INSERT INTO w.copied VALUES (8, 'admin')")
@@ -114,8 +114,7 @@ class SqlPrivileges(unittest.TestCase):
         self.assertEqual(self.sql("ann", "SELECT * FROM n.t"), "1|5")
 
     def test_rows_of_a_private_table_that_was_never_committed_stay_private(self):
-        self.sql("ann", "CREATE SCHEMA u", "REVOKE ALL ON SCHEMA u FROM PUBLIC", "GRANT USAGE ON SCHEMA u TO bob",
-                 "BEGIN", "CREATE TABLE u.t AS SELECT 1 AS a", "ROLLBACK")
+        self.sql("ann", "CREATE SCHEMA u", "BEGIN", "CREATE TABLE u.t AS SELECT 1 AS a", "ROLLBACK")
         self.assertIn("ermission denied", self.cluster.refused("dfs", "-ls", "-R", f"{WAREHOUSE}/u", user="bob"))
 
     def test_grants_of_earlier_releases_keep_their_meaning(self):
@@ -131,8 +130,8 @@ class SqlPrivileges(unittest.TestCase):
         self.assertEqual(self.sql("ann", "SELECT sum(a) FROM old.t"), "6")
         self.assert_refused("bob", "DROP TABLE old.t", words="must be owner")
         self.sql("ann", "CREATE TABLE old.later AS SELECT 1 AS a")
-        self.assertEqual(self.held("bob", "old.later"), "select")
-        self.sql("ann", "CREATE VIEW old.v AS SELECT sum(a) FROM old.t")
+        self.assertEqual(self.held("bob", "old.later"), "")
+        self.sql("ann", "CREATE VIEW old.v AS SELECT sum(a) FROM old.t", "GRANT SELECT ON old.v TO joe")
         self.assertEqual(self.sql("joe", "SELECT * FROM old.v"), "6")
 
         # A superuser returns a table whose owner a grantee's commit has locked out.
@@ -163,7 +162,8 @@ class SqlPrivileges(unittest.TestCase):
             "SET ROLE bob": "SET ROLE", "SET SESSION AUTHORIZATION bob": "SET SESSION AUTHORIZATION",
             "ALTER TABLE r ENABLE ROW LEVEL SECURITY": "ROW LEVEL SECURITY", "ALTER TABLE r FORCE ROW LEVEL SECURITY": "ROW LEVEL SECURITY",
             "CREATE POLICY p ON r USING (a > 0)": "CREATE POLICY", "DROP POLICY p ON r": "DROP POLICY",
-            "ALTER DEFAULT PRIVILEGES GRANT SELECT ON TABLES TO bob": "DEFAULT PRIVILEGES", "CREATE ROLE x": "CREATE ROLE",
+            "ALTER DEFAULT PRIVILEGES GRANT EXECUTE ON FUNCTIONS TO bob": "DEFAULT PRIVILEGES ON FUNCTIONS",
+            "ALTER DEFAULT PRIVILEGES REVOKE ALL ON TABLES FROM ann": "from the owner", "CREATE ROLE x": "CREATE ROLE",
             "GRANT SELECT ON r TO bob WITH GRANT OPTION": "GRANT OPTION", "GRANT SELECT ON r TO bob GRANTED BY ann": "GRANTED BY",
             "GRANT ann TO bob": "of a role", "REVOKE CONNECT ON DATABASE r FROM bob": "REVOKE ON DATABASE", "DROP OWNED BY ann": "DROP OWNED",
             "CREATE VIEW rv WITH (security_invoker) AS SELECT 1": "security_invoker", "SECURITY LABEL ON TABLE r IS 'x'": "SECURITY LABEL",
@@ -174,7 +174,7 @@ class SqlPrivileges(unittest.TestCase):
         self.assertIn("role is not supported", self.cluster.refused("sql", "-U", "ann", "-c", "SELECT 1", user="ann", env={"PGOPTIONS": "-c role=bob"}))
 
     def test_only_its_user_and_the_administrator_see_or_end_a_statement(self):
-        self.sql("ann", "CREATE TABLE p AS SELECT length('private-words') AS n")
+        self.sql("ann", "CREATE TABLE p AS SELECT length('private-words') AS n", "GRANT SELECT ON p TO bob")
         self.assertNotIn("private-words", self.cluster.tusk("dfs", "-cat", f"{WAREHOUSE}/public/p/_delta_log/{0:020}.json", user="bob"))
         for path in ("/", "/status.json"):
             self.assertEqual(["private-words" in self.page(user, path) for user in ("ann", ADMIN, "bob")], [True, True, False], path)

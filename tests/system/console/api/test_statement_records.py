@@ -60,8 +60,8 @@ def test_temporary_partitioned_and_external_tables_as_sources(cluster):
 
 
 def test_only_readers_see_statements_and_sources(cluster):
-    cluster.sql("ann", "CREATE TABLE open_one AS SELECT 1 AS n", "CREATE TABLE closed AS TABLE open_one", "REVOKE ALL ON closed FROM PUBLIC",
-                "GRANT INSERT ON closed TO bob", "CREATE TABLE joined AS SELECT * FROM open_one UNION TABLE closed")
+    cluster.sql("ann", "CREATE TABLE open_one AS SELECT 1 AS n", "CREATE TABLE closed AS TABLE open_one",
+                "GRANT INSERT ON closed TO bob", "CREATE TABLE joined AS SELECT * FROM open_one UNION TABLE closed", "GRANT SELECT ON open_one, joined TO bob")
     assert (sources(cluster, "joined", "bob"), sources(cluster, "closed", "bob")) == (["open_one"], [])
     assert last_statement(cluster, "closed", "bob") == "" and last_statement(cluster, "closed") == "CREATE TABLE closed AS TABLE open_one"
 

@@ -29,7 +29,8 @@ const reloadUntil = (page, sentence) => eventually(`the page says: ${sentence}`,
 
 test('the graph leads from a stale table to the flow that failed, which only its owner sees', async (session) => {
   sqlAs('ann', `CREATE TABLE raw AS SELECT '${kMarkup}'::text AS amount; CREATE TABLE rates AS SELECT 2 AS rate; CREATE TABLE daily (total int);
-    CREATE VIEW "${kMarkup}" AS SELECT total * rate AS n FROM daily, rates; CREATE MATERIALIZED VIEW report AS TABLE "${kMarkup}"`);
+    CREATE VIEW "${kMarkup}" AS SELECT total * rate AS n FROM daily, rates; CREATE MATERIALIZED VIEW report AS TABLE "${kMarkup}";
+    GRANT SELECT ON raw, rates, daily, "${kMarkup}", report TO bob`);
   addFlow('ann', 'nightly', 'step.sum.sql = "INSERT INTO daily SELECT amount::int * rate FROM raw, rates"');
   tuskAs('ann', 'flow', 'run', 'nightly', '--detach');
   const page = await reopenAs(session, 'ann', '/tables?name=report');
@@ -62,7 +63,7 @@ test('the graph leads from a stale table to the flow that failed, which only its
 
 test('compaction makes a table no fresher, and a view shows its definition only to those who may read it', async (session) => {
   sqlAs('ann', `CREATE TABLE pay AS SELECT 1 AS n; INSERT INTO pay VALUES (2); CREATE MATERIALIZED VIEW paid AS SELECT n, '${kMarkup}' AS t FROM pay;
-    OPTIMIZE pay; COMMENT ON TABLE pay IS 'x'; CREATE VIEW secret AS SELECT n + 4711 AS n FROM pay; REVOKE ALL ON secret, paid FROM PUBLIC`);
+    OPTIMIZE pay; COMMENT ON TABLE pay IS 'x'; CREATE VIEW secret AS SELECT n + 4711 AS n FROM pay; GRANT SELECT ON pay TO bob`);
   const page = await reopenAs(session, 'ann', '/lineage');
   await page.getByRole('searchbox').fill('PAID');
   await page.keyboard.press('Enter');
@@ -87,9 +88,9 @@ test('compaction makes a table no fresher, and a view shows its definition only 
 });
 
 test('a table shows its statement, and those of its sources that the viewer may read', async (session) => {
-  sqlAs('ann', `CREATE TABLE buys AS SELECT 1 AS n; CREATE TABLE margins AS SELECT 2 AS m; REVOKE ALL ON margins FROM PUBLIC;
+  sqlAs('ann', `CREATE TABLE buys AS SELECT 1 AS n; CREATE TABLE margins AS SELECT 2 AS m;
     CREATE VIEW staged AS TABLE buys; BEGIN; CREATE TABLE profit__dbt_tmp AS\n  SELECT n * m AS "${kMarkup}", 'hush'::text AS note\n  FROM staged, margins;
-    ALTER TABLE profit__dbt_tmp RENAME TO profit; COMMIT; INSERT INTO profit VALUES (5, 'hush')`);
+    ALTER TABLE profit__dbt_tmp RENAME TO profit; COMMIT; INSERT INTO profit VALUES (5, 'hush'); GRANT SELECT ON buys, staged, profit TO bob`);
   const page = await reopenAs(session, 'ann', '/lineage?name=profit');
   assert.deepEqual(await edges(page), ['public.buys > public.profit', 'public.margins > public.profit']);
   const statements = ['INSERT INTO profit VALUES (?, ?)', `CREATE TABLE profit__dbt_tmp AS\n  SELECT n * m AS "${kMarkup}", ?::text AS note\n  FROM staged, margins`];

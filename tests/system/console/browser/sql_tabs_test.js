@@ -18,7 +18,7 @@ async function visitCatalog(page) {
 }
 
 test('Ctrl+Enter runs only the statement at the cursor, with the rights of each user', async (session) => {
-  sqlAs('ann', 'CREATE TABLE tally (n int)');
+  sqlAs('ann', 'CREATE TABLE tally (n int); GRANT SELECT ON tally TO bob');
   for (const [user, outcome] of [['bob', 'failed'], ['ann', 'done']]) {
     const page = await openAs(session, user, '/sql', { allowed: /status of 400/ });
     await write(page, "INSERT INTO tally VALUES (1);\n-- SELECT 2;\nSELECT count(*), '\u{1f418};' FROM tally;");

@@ -49,7 +49,7 @@ class Secured(unittest.TestCase):
         self.assertEqual(self.cluster.sql("ann", *define, "INSERT INTO far VALUES (3, 'c')", "CREATE TABLE near AS TABLE far", "SELECT count(*) FROM near"), "3")
         self.addCleanup(self.cluster.sql, ADMIN, "DROP USER MAPPING FOR ann SERVER pg")  # she can read her own password in it
         self.assertRegex(self.error("bob", "TABLE far"), DENIED)
-        self.cluster.sql("ann", "GRANT SELECT ON far TO bob", "CREATE VIEW opened AS SELECT v FROM far WHERE id = 1")
+        self.cluster.sql("ann", "CREATE VIEW opened AS SELECT v FROM far WHERE id = 1", "GRANT SELECT ON far, opened TO bob")
         self.assertIn("user mapping not found", self.error("bob", "TABLE far"))
         self.assertEqual(self.cluster.sql("bob", "TABLE opened"), "a")
         self.assert_passwords_are_hidden_from("bob")
@@ -85,7 +85,6 @@ class Secured(unittest.TestCase):
         export = ("sqoop", "export", *self.login, "--table", "back")
         for flags in (("--export-dir", "/user/ann/items"), ("--hcatalog-table", "items")):
             self.cluster.tusk(*export, *flags, user="ann")
-        self.cluster.sql("ann", "REVOKE SELECT ON items FROM PUBLIC")
         self.cluster.tusk("dfs", "-chmod", "700", "/user/ann", user="ann")
         self.cluster.refused(*load, "--hive-import", user="bob")
         for words in ((*load, "--target-dir", "/user/ann/bobs"), (*export, "--hcatalog-table", "items"),

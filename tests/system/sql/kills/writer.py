@@ -224,7 +224,8 @@ class Writer(threading.Thread):
         after = self.copied()
         after.refreshed += 1
         name = f"refreshed_{self.number}"
-        statements = [f"CREATE TABLE {name}_new AS SELECT {after.refreshed} AS version, g AS row FROM generate_series(1, 10) AS s(g)", f"DROP TABLE {name}", f"ALTER TABLE {name}_new RENAME TO {name}"]
+        statements = [f"CREATE TABLE {name}_new AS SELECT {after.refreshed} AS version, g AS row FROM generate_series(1, 10) AS s(g)",
+                      f"GRANT SELECT ON {name}_new TO bob", f"DROP TABLE {name}", f"ALTER TABLE {name}_new RENAME TO {name}"]
 
         def work(connection: Connection) -> None:
             with connection.transaction():

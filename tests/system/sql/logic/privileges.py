@@ -1,6 +1,6 @@
 """Compares the privileges of the SQL gateway with those of PostgreSQL 15; see tests/system/sql/privileges.
 
-Each round has a schema that is closed to PUBLIC, in which new relations start as they do in PostgreSQL. The generator stays clear of the
+Each round has a schema of its own, and default privileges for all schemas carry over to the next round. The generator stays clear of the
 differences that docs/sql/privileges.md lists, and asks PostgreSQL for the state that it needs to do so.
 """
 import argparse
@@ -131,15 +131,36 @@ class Round:
             calls += [f"has_any_column_privilege('{name}', 'select')"]
         self.compare(self.anybody(), "SELECT " + ", ".join(calls))
 
+    def change_defaults(self) -> None:
+        role = self.chance.choice((self.owner, *USERS))
+        user = self.chance.choice((role, role, role, self.anybody()))
+        kind = self.chance.choice(("table", "table", "sequence", "schema"))
+        what = self.chance.choice([", ".join(self.chance.sample(PRIVILEGES[kind], self.chance.randint(1, 2)))] * 4 + ["ALL", "USAGE"])
+        grantee = self.chance.choice([other for other in (*USERS, "public") if other != role])
+        action = self.chance.choice(("GRANT {} TO {}", "REVOKE {} FROM {}")).format(f"{what} ON {kind}s", grantee)
+        of_role = "" if user == role and self.chance.random() < 0.5 else f" FOR ROLE {role}"
+        in_schema = f" IN SCHEMA {self.schema}" if self.chance.random() < 0.6 and self.may(user, "USAGE") else ""
+        sql = f"ALTER DEFAULT PRIVILEGES{of_role}{in_schema} {action}"
+        name = f"{self.schema}_probe" if kind == "schema" else f"{self.schema}.probe"
+        create = f"CREATE VIEW {name} AS SELECT 1" if kind == "table" else f"CREATE {kind} {name}"
+        calls = ", ".join(f"has_{kind}_privilege('{other}', '{name}', '{privilege}')" for other in (*USERS, "public") for privilege in PRIVILEGES[kind])
+        self.compare(user, self.chance.choice([sql] * 5 + [f"BEGIN; {sql}; ROLLBACK"]))
+        if self.compare(role, create):
+            self.compare(USER, f"SELECT {calls}")
+            self.compare(USER, create.replace("CREATE", "DROP").removesuffix(" AS SELECT 1"))
+        self.compare(self.anybody(), "SELECT pg_get_userbyid(defaclrole), defaclnamespace = 0, defaclobjtype, unnest(defaclacl)::text FROM pg_default_acl "
+                                     "WHERE defaclobjtype <> 'n'")
+
     def create_table(self, user: str, table: str) -> None:
         name = f"{self.schema}.{table}"
-        close = f"; REVOKE ALL ON {name} FROM PUBLIC" if self.may("public", "USAGE") else ""
-        if self.compare(user, f"CREATE TABLE {name} (a int PRIMARY KEY, b int); INSERT INTO {name} VALUES (0, 0){close}"):
+        if self.compare(user, f"CREATE TABLE {name} (a int PRIMARY KEY, b int); INSERT INTO {name} VALUES (0, 0)"):
             self.tables[table] = user
 
     def step(self) -> None:
         user, table, roll = self.anybody(), self.chance.choice(self.reachable_tables()), self.chance.random()
-        if roll < 0.3:
+        if roll < 0.06:
+            self.change_defaults()
+        elif roll < 0.3:
             self.change_privileges()
         elif roll < 0.72:
             if self.compare(user, self.fill(self.chance.choice(ON_ROWS), table)):
@@ -160,7 +181,7 @@ class Round:
 
     def run(self) -> None:
         s = self.schema
-        self.compare(self.owner, f"CREATE SCHEMA {s}; REVOKE ALL ON SCHEMA {s} FROM PUBLIC")
+        self.compare(self.owner, f"CREATE SCHEMA {s}")
         self.create_table(self.owner, "base")
         self.compare(self.owner, f"CREATE VIEW {s}.v AS SELECT b FROM {s}.base; CREATE SEQUENCE {s}.q")
         self.compare(self.owner, f"GRANT ALL ON SCHEMA {s} TO " + ", ".join(user for user in USERS if user != self.owner))
@@ -187,6 +208,8 @@ def main() -> int:
     with gateway(options.default_settings) as ours, postgres() as theirs:
         theirs.connect().ask("CREATE ROLE eve LOGIN; GRANT CREATE ON DATABASE postgres TO PUBLIC")
         tusk, peer = Sessions(ours), Sessions(theirs)
+        # In Tusk, PUBLIC may use a new schema.
+        assert not peer.run(USER, f"ALTER DEFAULT PRIVILEGES FOR ROLE {', '.join(USERS)} GRANT USAGE ON SCHEMAS TO PUBLIC")[0]
         for number in range(options.rounds):
             one = Round(tusk, peer, f"round{number}", random.Random(f"{options.seed}/{number}"), counts)
             try:

@@ -152,16 +152,19 @@ class Calls(MetastoreCase):
     def test_a_registered_view_lends_no_privileges(self):
         self.sql("CREATE TABLE t AS SELECT 1 AS id; REVOKE ALL ON t FROM PUBLIC")
         self.hive(f"REGISTER VIEW v (id int) AS 'SELECT id FROM {self.db}.t'; REGISTER VIEW w (id int) PROPERTIES ('presto_view' = 'true') AS 'text'")
+        self.sql("GRANT SELECT ON v TO bob")
         self.assertEqual(self.sql("TABLE v"), [(1,)])
         self.assertRaises(psycopg.errors.InsufficientPrivilege, self.session(user="bob"), "TABLE v")
         for query in "TABLE w", "SELECT count(*) FROM w WHERE id = 1", "SELECT id FROM t JOIN w USING (id)":
             self.assertRaisesRegex(psycopg.NotSupportedError, "dialect of Trino", self.sql, query)
 
     def test_privileges_reach_the_files_of_a_managed_table(self):
+        self.cluster.tusk("dfs", "-mkdir", "-p", self.directory, user="ann")
         self.client.create_table(text_table(self.db, "e", location=self.directory))
         self.client.create_table(text_table(self.db, "m"))
         self.hive("INSERT INTO e VALUES (1); INSERT INTO m VALUES (2)")
         warnings, files = [], f"/user/hive/warehouse/{self.db}.db/m/*"
+        self.cluster.refused("dfs", "-cat", files, user="bob")
         self.sql.connection.add_notice_handler(lambda notice: warnings.append(notice.message_primary))
         self.sql("REVOKE ALL ON e, m FROM PUBLIC; GRANT SELECT ON m TO bob")
         self.assertEqual([self.directory in warning for warning in warnings], [True])

@@ -62,6 +62,20 @@ def test_waiting_covers_all_partitions(cluster: LocalCluster, topics: Topics, br
     assert cluster.sql("root", "WAIT FOR VIEW later", "SELECT * FROM later").split()[-1] == "7"
 
 
+def test_views_log_in_with_the_password_of_the_table(cluster: LocalCluster, topics: Topics, broker: Broker) -> None:
+    topics.do("create", "guarded", 1)
+    cluster.sql("ann", f"""CREATE TABLE guarded (n int) WITH (format = csv, location = 'kafka://{broker.host}:9094/guarded', starting_offsets = 'latest',
+                "kafka.security.protocol" = 'SASL_PLAINTEXT', "kafka.sasl.mechanism" = 'PLAIN', "kafka.sasl.username" = 'tusk', "kafka.sasl.password" = 'right')""",
+                "GRANT SELECT ON guarded TO bob")
+    create = "CREATE MATERIALIZED VIEW of_{} WITH (refresh = 'continuous') AS SELECT sum(n) FROM {}"
+    for user in ("ann", "bob"):
+        cluster.sql(user, create.format(user, "guarded"))
+    send(cluster, topics, "guarded", ["3", "4"])
+    expect_rows(cluster, "TABLE of_ann UNION ALL TABLE of_bob", "7 7")
+    cluster.tusk("dfs", "-cp", "/user/tusk/warehouse/public/guarded", "/user/tusk/warehouse/public/copied", user="bob")
+    assert "are not those of bob" in cluster.psql("bob", create.format("copy", "copied")).stderr
+
+
 def test_a_bad_record_stops_the_view(cluster: LocalCluster, topics: Topics, broker: Broker) -> None:
     topics.do("create", "stops", 2)
     cluster.sql("root", f"CREATE TABLE stops (shop int, amount int) WITH (format = 'csv', location = 'kafka://{broker.address}/stops')",

@@ -57,7 +57,4 @@ for module, names in SUITE.items():
 
 
 class TestModelGrants(test_model_grants.BaseModelGrants):
-    @pytest.fixture(scope="class", autouse=True)
-    def closed_schema(self, project):
-        """In Tusk, everybody may read a new relation unless its schema is closed (docs/sql/privileges.md)."""
-        project.run_sql("revoke all on schema {schema} from public")
+    pass
