@@ -353,9 +353,11 @@ std::vector<std::string> Seeds() {
     change.setDirectories({Data("/made"), Data("/made/empty")});
     change.setJoined({Data("/first"), Data("/second")});
     change.setRemovals({Data("/made/empty")});
-    dfs::ToWire(
-        dfs::AttributeChange{.kind = dfs::AttributeChange::Kind::kVersionXattr, .path = "/first", .xattr = {"user.of", "v"}},
-        change.initAttributes(1)[0]);
+    dfs::ToWire(dfs::AttributeChange{.kind = dfs::AttributeChange::Kind::kVersionXattr,
+                                     .path = "/first",
+                                     .xattr = {"user.of", "v"},
+                                     .replaces = "/made/gone"},
+                change.initAttributes(1)[0]);
   });
   Add(&job, [](edit::Edit::Builder edit) {
     auto publish = edit.initPublish();

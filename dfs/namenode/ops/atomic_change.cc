@@ -76,10 +76,10 @@ Status ChangeAttributeOf(Transaction& tx, const EditContext& context, const std:
   return Internal("unreachable");
 }
 
-// Nobody gets a group by this who is not in it, and could not inherit it beside the replaced file.
+// Inheriting changes the owner, so it takes the right to rename the file. Nobody gets a group by this who is not in it, and could not inherit it beside the replaced file.
 Status TakeReplacedPermissions(Transaction& tx, const EditContext& context, const AttributeChange& change) {
   const Identity& who = context.who;
-  TUSK_ASSIGN(Found file, FindAllowed(tx, who, change.path, {.at_end = AtEnd::kLink}));
+  TUSK_ASSIGN(Found file, FindAllowed(tx, who, change.path, {.parent = kWrite, .removal = true}));
   if (file.inode.is_directory || !file.inode.symlink.empty())
     return InvalidArgument("cannot give " + change.path + " the permissions of " + change.replaces + ": it is not a file");
   const Result<Found> found = FindAllowed(tx, who, change.replaces, {.at_end = AtEnd::kLink});

@@ -8,6 +8,8 @@
 #include <thread>
 #include <vector>
 
+#include "common/net/connection_share.h"
+
 namespace tusk::net {
 namespace {
 
@@ -68,6 +70,29 @@ TEST(DataServer, LetsConnectionsBeyondTheLimitWait) {
   std::array<std::byte, 1> byte;
   EXPECT_TRUE(third.ReadFully(byte).ok());  // the answer to its first byte
   EXPECT_EQ(server.connections(), 2U);
+}
+
+TEST(DataServer, ServesAnotherUserWhileOneHasAllConnectionsAndManyAreSilent) {
+  ConnectionShare share(2);
+  DataServer::Options options;
+  options.max_connections = share.max_sockets();
+  // The first byte is the user's name.
+  DataServer server(options, [&share](Socket& socket) {
+    ConnectionShare::Connection connection(share, socket);
+    std::array<std::byte, 1> user;
+    if (!socket.ReadFully(user).ok() || !connection.Claim(std::string(1, static_cast<char>(user[0])))) return;
+    if (socket.WriteFully(user).ok()) SendBack(socket);
+  });
+  ASSERT_TRUE(server.Start({"127.0.0.1", 0}).ok());
+  Socket first = Connected(server), second = Connected(server), third = Connected(server);
+  EXPECT_TRUE(RoundTrip(first, 'a'));
+  EXPECT_TRUE(RoundTrip(second, 'a'));
+  EXPECT_FALSE(RoundTrip(third, 'a'));
+  std::vector<Socket> silent;
+  while (silent.size() < 2 * share.max_sockets()) silent.push_back(Connected(server));
+  Socket other = Connected(server);
+  EXPECT_TRUE(RoundTrip(other, 'b'));
+  EXPECT_TRUE(RoundTrip(first, 1));
 }
 
 TEST(DataServer, StopsWhileConversationsAreOpen) {

@@ -204,6 +204,51 @@ TEST_F(AtomicChanges, NeedTheRightsOfTheirParts) {
   }
 }
 
+TEST_F(AtomicChanges, GiveAFileThePermissionsOfTheOneThatItReplacesOnceAllMembersCan) {
+  ASSERT_EQ(
+      Change({}, {{ChangeKind::kModifyAcl, ChangeScope::kItself, "/table/part", "", *ParseAcl("user:ann:r--,other::---", true)}}),
+      OkStatus());
+  const auto replace = [&](const std::string& replaced) {
+    return Call<kAtomicChange>([&](auto request) {
+      FillCaller(request.initCaller(), client);
+      const AttributeChange change{
+          .kind = ChangeKind::kWriteXattr, .path = "/table/log/1", .xattr = {"user.of", "v"}, .replaces = replaced};
+      ToWire(change, request.initAttributes(1)[0]);
+    });
+  };
+  const std::string peer = "10.0.1.2:8020";
+  replicated_log->peers = {peer};
+  core->peer_levels.Note(peer, kErasureCodingLevel);
+  ASSERT_EQ(replace("/table/part"), OkStatus());
+  EXPECT_FALSE(NamesAnn("/table/log/1"));
+  core->peer_levels.Note(peer, kReplacedPermissionsLevel);
+  ASSERT_EQ(replace("/table/part"), OkStatus());
+  EXPECT_TRUE(NamesAnn("/table/log/1"));
+  EXPECT_EQ(At("/table/log/1").inode.mode, At("/table/part").inode.mode);
+  ASSERT_EQ(replace("/table/deleted"), OkStatus());
+  EXPECT_FALSE(NamesAnn("/table/log/1"));
+  const uint32_t digest = core->state->Digest();
+  Restart();
+  EXPECT_EQ(core->state->Digest(), digest);
+}
+
+TEST_F(AtomicChanges, DoNotHandAFileToSomebodyWhoMayOnlyWriteIt) {
+  ASSERT_EQ(Change({}, {{.kind = ChangeKind::kChangeMode, .path = "/table/part", .mode = 0666}}), OkStatus());
+  options.permissions = true;
+  options.superuser = "root";
+  Restart();
+  core->groups.Put("bob", {});
+  client.user = "bob";
+  const Status status = Call<kAtomicChange>([&](auto request) {
+    FillCaller(request.initCaller(), client);
+    const AttributeChange change{
+        .kind = ChangeKind::kWriteXattr, .path = "/table/part", .xattr = {"user.of", "v"}, .replaces = "/nothing"};
+    ToWire(change, request.initAttributes(1)[0]);
+  });
+  EXPECT_EQ(status.code(), Code::kPermissionDenied) << status;
+  EXPECT_EQ(At("/table/part").inode.owner, "tester");
+}
+
 TEST_F(AtomicChanges, AreRefusedWhileAMemberWouldSkipTheirConditions) {
   const std::string peer = "10.0.1.2:8020";
   replicated_log->peers = {peer};
