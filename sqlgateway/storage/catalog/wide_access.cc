@@ -46,6 +46,15 @@ Result<bool> NarrowRelation(const FilesOfOwner& files_of, const std::string& war
     return false;
   TUSK_TRY(status.status());
   if (!status->is_directory || !status->has_acl || status->owner != relation.owner) return false;
+  // The second release did not mark the tables on which it granted.
+  if (!relation.definition) {
+    TUSK_ASSIGN(const AccessList list, ReadAccessList(*files, folder, ObjectType::kTable));
+    if (list.is_narrow && list.wide.empty()) return false;
+    const bool is_unmarked = !list.keeps_owner && HasWriters(list);
+    // The files of other users are reported below.
+    if (Status kept = is_unmarked ? KeepOwnerOfNewFiles(*files, folder) : OkStatus(); kept.code() != Code::kPermissionDenied)
+      TUSK_TRY(kept);
+  }
   return NarrowAccess(*files, warehouse, folder,
                       relation.Is(Definition::Kind::kSequence) ? ObjectType::kSequence : ObjectType::kTable);
 }

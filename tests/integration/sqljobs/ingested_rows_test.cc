@@ -15,7 +15,7 @@ class IngestedRows : public TablesOnACluster {
       const auto staging = cluster_.fs().Stat("/tmp/tusk/jobs");
       return staging.ok() && staging->mode == 01777;
     }));
-    Do("GRANT SELECT ON t TO bob; GRANT SELECT, INSERT ON copied TO bob");
+    Do("GRANT SELECT ON t TO bob; ALTER TABLE copied OWNER TO bob");
     feed_.emplace(tables_, "t").Append({R"({"id": 1, "note": "a"})", R"({"id": 2})"});
   }
   // What the server does after a while.

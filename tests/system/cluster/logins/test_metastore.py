@@ -1,30 +1,12 @@
 """The metastore's port of a secured cluster."""
-import base64
-import io
-
 import pytest
 from apache_spark import spark_session
 from kerberos_realm import REALM
 from login_cluster import LoginTest
-from metastore_client import PORT, connect, partition, text_table
+from metastore_client import PORT, connect, partition, text_table, with_token
 from pymetastore.hive_metastore.ttypes import MetaException
-from thrift.transport.TTransport import TSaslClientTransport, TTransportException
+from thrift.transport.TTransport import TTransportException
 from waiting import wait_until
-
-
-class TokenTransport(TSaslClientTransport):
-    """Python's transport expects neither an empty first response nor data with the success. Java's has both."""
-
-    def open(self):
-        self.transport.open()
-        self.send_sasl_msg(self.START, b"DIGEST-MD5")
-        response = b""
-        for expected in self.OK, self.COMPLETE:
-            self.send_sasl_msg(self.OK, response)
-            status, challenge = self.recv_sasl_msg()
-            if status != expected:
-                raise TTransportException(message=challenge.decode())
-            response = self.sasl.process(challenge)
 
 
 class Metastore(LoginTest):
@@ -40,14 +22,8 @@ class Metastore(LoginTest):
                         "CREATE SCHEMA closed; REVOKE ALL ON SCHEMA closed FROM PUBLIC")
 
     def log_in(self, user, password_suffix=""):
-        """The file begins with a header of six bytes, and the first token's name, identifier and password."""
         self.cluster.tusk("security", "token", user, "--hadoop", user)
-        file = io.BytesIO((self.cluster.scratch / user / "tokens").read_bytes()[6:])
-        _, name, password = (base64.b64encode(file.read(file.read(1)[0])).decode() for _ in range(3))
-
-        def wrap(socket):
-            return TokenTransport(socket, "default", "null", "DIGEST-MD5", username=name, password=password + password_suffix, qops=[b"auth"])
-        return self.enterContext(connect(self.host, wrap=wrap))
+        return self.enterContext(connect(self.host, wrap=with_token(self.cluster.scratch / user / "tokens", password_suffix)))
 
     @pytest.mark.ci
     def test_users_see_and_change_only_what_sql_allows(self):

@@ -93,7 +93,11 @@ class SqlPrivileges(unittest.TestCase):
     def test_another_name_for_a_table_gives_no_more_privileges(self):
         self.sql("ann", "CREATE TABLE inbox AS SELECT 1 AS a", "REVOKE ALL ON inbox FROM PUBLIC", "GRANT INSERT ON inbox TO bob")
         location = f"dfs://{WAREHOUSE}/public/inbox"
-        self.sql("bob", f"CREATE TABLE other_name () WITH (location = '{location}')", "INSERT INTO other_name VALUES (2)")
+        self.assert_refused("bob", f"CREATE TABLE other_name () WITH (location = '{location}')")
+        self.sql("ann", "GRANT SELECT ON inbox TO bob")
+        self.sql("bob", f"CREATE TABLE other_name () WITH (location = '{location}')")
+        self.sql("ann", "REVOKE SELECT ON inbox FROM bob")
+        self.sql("bob", "INSERT INTO other_name VALUES (2)")
         for statement in (f"SELECT * FROM '{location}'", 'SELECT * FROM "inbox@0"', "SELECT * FROM other_name", "DELETE FROM other_name",
                           "ALTER TABLE other_name ADD b int", "GRANT ALL ON other_name TO bob", "GRANT SELECT (a) ON other_name TO bob"):
             self.assert_refused("bob", statement)

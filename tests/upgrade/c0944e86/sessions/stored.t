@@ -2,6 +2,15 @@ What the release stored, as its own programs showed it. This session changes not
 
   $ . "$TESTDIR/functions.sh"
 
+The gateway has taken away the write access that came with Ann's INSERT.
+
+  $ is_narrow() { tusk dfs -getfattr -d /user/tusk/warehouse/shop/wishes | grep narrow_access; }; await is_narrow
+  $ tusk dfs -getfacl -R /user/tusk/warehouse/shop/wishes | grep -o 'user:ann:...' | sort -u
+  user:ann:r--
+  user:ann:r-x
+  $ sql -c "SELECT has_table_privilege('ann', 'shop.wishes', 'insert'), has_table_privilege('ann', 'shop.wishes', 'delete')"
+  t|f
+
 One stripe is in the NameNodes' image. The other is in their log, and has kept the block of a deleted file.
 
   $ for file in /archive/day{1,2,3} /cold/day{2,3}; do
