@@ -1,12 +1,24 @@
 #include "ingest/write_api/connection.h"
 
 #include "common/base/units.h"
+#include "sqlgateway/storage/rowlog/packed_row.h"
 
 namespace tusk::sql::ingest {
 namespace {
 
 constexpr std::chrono::seconds kRightsHold{1};
 constexpr size_t kMaxTargets = 1000;  // that a connection remembers
+
+// Returns what the rows need besides INSERT.
+catalog::Privileges PrivilegesOfChanges(const Schema& schema, std::string_view entries) {
+  catalog::Privileges needed = 0;
+  if (schema.row.children.empty() || !schema.row.children.back().is_change_type) return needed;
+  while (const auto entry = rowlog::TakeEntry(&entries)) {
+    if (entry->change == rowlog::RowChange::kUpsert) needed |= catalog::privilege::kUpdate;
+    if (entry->change == rowlog::RowChange::kDelete) needed |= catalog::privilege::kDelete;
+  }
+  return needed;
+}
 
 }  // namespace
 
@@ -63,6 +75,13 @@ bool Connection::Run(const api::AppendRowsRequest& request, uint64_t bytes, cons
     return refuse(
         {.message = "Errors found while processing rows, and none was written; see row_errors, and send the others again."},
         rows->errors);
+  const catalog::Privileges unchecked = PrivilegesOfChanges(*facts.schema, rows->entries) & ~target.held;
+  if (unchecked != 0 && blocking == Blocking::kForbidden) return false;
+  for (const catalog::Privileges one : {catalog::privilege::kUpdate, catalog::privilege::kDelete}) {
+    if ((unchecked & one) == 0) continue;
+    if (const auto table = tables_.Find(user_, stream_->table, one); !table.ok()) return refuse(RefusalOf(table.status()));
+    target.held |= one;
+  }
   const uint64_t held_bytes = std::max<uint64_t>(bytes, rows->entries.size());
   if (const auto refusal = tables_.Admit(user_, target.table->folder(), facts, held_bytes)) return refuse(*refusal);
   const auto offset = request.has_offset() ? std::optional(request.offset().value()) : std::nullopt;
@@ -80,6 +99,7 @@ std::optional<Refusal> Connection::LookUp(Target* target) {
     if (!target->client_schema) (target->client_schema = std::make_shared<ClientSchema>())->schema = *schema;
   }
   target->table = std::move(*table);
+  target->held = 0;
   target->checked = Clock::System().Now();
   schema_may_be_stale_ = false;
   return std::nullopt;

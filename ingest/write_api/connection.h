@@ -31,6 +31,7 @@ class Connection {
     std::shared_ptr<OpenTable> table;
     TimePoint checked{};  // that the user may write it
     std::shared_ptr<ClientSchema> client_schema;
+    catalog::Privileges held = 0;  // those that have been checked since then
   };
   enum class Blocking { kForbidden, kAllowed };
   bool Run(const api::AppendRowsRequest& request, uint64_t bytes, const Reply& reply, Blocking blocking);

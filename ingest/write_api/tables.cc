@@ -47,12 +47,13 @@ Tables::~Tables() {
   flush_pool_.Stop();
 }
 
-Result<std::shared_ptr<OpenTable>> Tables::Find(const std::string& user, const TablePath& path) {
+Result<std::shared_ptr<OpenTable>> Tables::Find(const std::string& user, const TablePath& path, catalog::Privileges needed) {
   TUSK_ASSIGN(const auto files, users_.Find(user));
   TUSK_ASSIGN(catalog::Relation table, FindTable(files, config_.Get(kWarehouse), path));
   const auto files_of = [this](const std::string& owner) { return users_.Find(owner); };
-  TUSK_TRY(warehouse::CheckMayInsert(*files, user, files_of, config_.Get(kWarehouse), table)
-               .WithContext(user + " cannot insert into " + table.schema + "." + table.name));
+  TUSK_TRY(warehouse::CheckMayWrite(*files, user, files_of, config_.Get(kWarehouse), table, needed)
+               .WithContext(user + (needed == catalog::privilege::kInsert ? " cannot insert into " : " cannot change rows of ") +
+                            table.schema + "." + table.name));
   if (table.definition) {
     TUSK_ASSIGN(const dfs::FileStatus folder, files->Stat(table.folder));
     table.owner = folder.owner;

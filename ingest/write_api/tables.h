@@ -12,6 +12,7 @@
 #include "ingest/write_api/names.h"
 #include "ingest/write_api/open_table.h"
 #include "ingest/write_api/quotas.h"
+#include "sqlgateway/storage/catalog/privileges.h"
 
 namespace tusk::sql::ingest {
 
@@ -20,8 +21,9 @@ class Tables {
   Tables(const config::Config& config, dfs::Users::Connect connect, IngestMetrics& metrics);
   ~Tables();
 
-  // Asks the DFS. kNotFound; kPermissionDenied: the user may not insert into it.
-  Result<std::shared_ptr<OpenTable>> Find(const std::string& user, const TablePath& path);
+  // Asks the DFS. kNotFound; kPermissionDenied: the user lacks the needed privilege on it.
+  Result<std::shared_ptr<OpenTable>> Find(const std::string& user, const TablePath& path,
+                                          catalog::Privileges needed = catalog::privilege::kInsert);
   // Whether so many bytes may be appended now, by a table with these facts. They count as waiting until Release.
   std::optional<Refusal> Admit(const std::string& user, const std::string& folder, const OpenTable::Facts& facts, uint64_t bytes);
   void Release(uint64_t bytes) { waiting_bytes_ -= bytes; }

@@ -17,20 +17,20 @@ Result<std::optional<catalog::Relation>> LookUpRelation(std::shared_ptr<dfs::Fil
   return catalog.Find(schema, name);
 }
 
-Status CheckMayInsert(dfs::FileSystem& files, const std::string& user, const FilesOfUser& files_of, const std::string& path,
-                      const catalog::Relation& table) {
+Status CheckMayWrite(dfs::FileSystem& files, const std::string& user, const FilesOfUser& files_of, const std::string& path,
+                     const catalog::Relation& table, catalog::Privileges needed) {
   constexpr uint8_t kWriteAndEnter = 3;
+  const std::string not_granted = "the table's owner has not granted " + std::string(catalog::PrivilegeNames(needed).front());
   const Securable object{
       .schema = table.schema, .name = table.name, .path = table.folder, .owner = table.definition ? "" : table.owner};
-  const Result<std::string> lender = FindLender(files, user, files_of, path, object, catalog::privilege::kInsert);
+  const Result<std::string> lender = FindLender(files, user, files_of, path, object, needed);
   if (const auto error = DecodeSqlError(lender.status().message()))
-    return Status(Code::kPermissionDenied,
-                  error->hint.empty() ? "the table's owner has not granted INSERT" : error->message + ". " + error->hint);
+    return Status(Code::kPermissionDenied, error->hint.empty() ? not_granted : error->message + ". " + error->hint);
   if (!lender.ok() || !lender->empty()) return lender.status();
   TUSK_TRY(files.CheckAccess(tables::LogFolder(table.folder), kWriteAndEnter));
   TUSK_ASSIGN(const catalog::AccessList list, catalog::ReadAccessList(files, table.folder, catalog::ObjectType::kTable));
-  TUSK_ASSIGN(const bool holds, catalog::HoldsAny(files, table.folder, list, user, catalog::privilege::kInsert));
-  return holds ? OkStatus() : Status(Code::kPermissionDenied, "the table's owner has not granted INSERT");
+  TUSK_ASSIGN(const bool holds, catalog::HoldsAny(files, table.folder, list, user, needed));
+  return holds ? OkStatus() : Status(Code::kPermissionDenied, not_granted);
 }
 
 }  // namespace tusk::sql::warehouse

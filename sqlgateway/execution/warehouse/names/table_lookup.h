@@ -16,8 +16,8 @@ namespace tusk::sql::warehouse {
 Result<std::optional<catalog::Relation>> LookUpRelation(std::shared_ptr<dfs::FileSystem> files, const std::string& path,
                                                         const std::string& schema, const std::string& name);
 
-// Fails with kPermissionDenied unless `user`, who is the user of `files`, may insert into the table.
-Status CheckMayInsert(dfs::FileSystem& files, const std::string& user, const FilesOfUser& files_of, const std::string& path,
-                      const catalog::Relation& table);
+// Fails with kPermissionDenied unless `user`, who is the user of `files`, holds this one writing privilege on the table.
+Status CheckMayWrite(dfs::FileSystem& files, const std::string& user, const FilesOfUser& files_of, const std::string& path,
+                     const catalog::Relation& table, catalog::Privileges needed);
 
 }  // namespace tusk::sql::warehouse

@@ -122,7 +122,7 @@ class Servers:
     def bob_can(self, *command, stdin=""):
         done = self.cluster.run("tusk", *command, user="bob", stdin=stdin)
         said = (done.stdout + done.stderr).lower()
-        assert done.returncode == 0 or any(words in said for words in ("permission denied", "permission_denied", "not the owner", "cannot insert")), (command, said)
+        assert done.returncode == 0 or any(words in said for words in ("permission denied", "permission_denied", "not the owner", "has not granted")), (command, said)
         return done.returncode == 0
 
     def files_in(self, directory):
@@ -260,6 +260,16 @@ def test_a_path_that_the_grantee_controls_lends_nothing(servers):
     servers.run("bob", f"CREATE TABLE {schema}_link () WITH (location = 'dfs:///user/bob/{schema}')")
     with pytest.raises(psycopg.errors.InsufficientPrivilege, match="symlink"):
         servers.run("bob", f"INSERT INTO {schema}_link VALUES ('linked', 9)")
+
+
+@pytest.mark.ci
+def test_ingest_replaces_and_deletes_rows_only_with_those_privileges(servers):
+    servers.run("ann", "CREATE TABLE stock (id bigint PRIMARY KEY, n int) WITH (enforce_keys = false)", "INSERT INTO stock VALUES (1, 1), (2, 2)")
+    for granted, allowed, rows in (("INSERT", [False, False], [(1, 1), (2, 2)]), ("UPDATE", [True, False], [(1, 9), (2, 2)]), ("DELETE", [True, True], [(1, 9)])):
+        servers.run("ann", f"GRANT {granted} ON stock TO bob")
+        lines = '{"id": 1, "n": 9, "_CHANGE_TYPE": "UPSERT"}', '{"id": 2, "_CHANGE_TYPE": "DELETE"}'
+        assert [servers.bob_can("ingest", "load", "stock", "-", stdin=line) for line in lines] == allowed
+        assert servers.run("ann", "TABLE stock ORDER BY 1") == rows
 
 
 def test_hive_tables_of_plain_files_name_the_remedy(servers):
