@@ -114,8 +114,10 @@ class Supervisor {
 // The cluster's directory itself stays open, because admitted accounts read the configuration in it.
 Status MakeClusterDirectories(const std::string& directory) {
   TUSK_TRY(storage::MakePrivateDirectory(directory + "/logs", {.closed = {"*.log", "*.log.[0-9]*"}}));
-  const Status closed = storage::CloseToOthers(directory + "/supervisor.log");
-  if (closed.code() != Code::kNotFound) TUSK_TRY(closed);
+  for (const char* const name : {"/supervisor.lock", "/supervisor.log"}) {
+    const Status closed = storage::CloseToOthers(directory + name);
+    if (closed.code() != Code::kNotFound) TUSK_TRY(closed);
+  }
   // The sockets for short-circuit reads lie below the nodes' directories.
   return storage::MakePrivateDirectory(directory + "/data",
                                        {.closed = {".*.marker", "alertmanager", "console", "coordinator", "ingest", "jobtracker*",
@@ -126,7 +128,7 @@ Status MakeClusterDirectories(const std::string& directory) {
 Status Supervisor::Claim() {
   TUSK_TRY(MakeClusterDirectories(options_.directory));
   const std::string lock_path = options_.directory + "/supervisor.lock";
-  lock_ = FileDescriptor(::open(lock_path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0644));
+  lock_ = FileDescriptor(::open(lock_path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600));
   if (lock_.get() < 0) return FromErrno(errno, "cannot open " + lock_path);
   if (::flock(lock_.get(), LOCK_EX | LOCK_NB) != 0) {
     return AlreadyExists("a cluster is already running in " + options_.directory + "; `tusk cluster stop --dir " +

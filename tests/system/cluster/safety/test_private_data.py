@@ -15,8 +15,6 @@ needs_root = pytest.mark.skipif(os.geteuid() != 0, reason="a second account need
 
 NOBODY = pwd.getpwnam("nobody")
 SECRET = "a private line"
-# These say where the cluster is and that it runs.
-PUBLIC = {"tusk.toml", "supervisor.lock"}
 
 
 @contextmanager
@@ -64,7 +62,7 @@ def test_a_local_cluster_keeps_its_data_to_itself_and_closes_that_of_an_earlier_
                 assert len(readable_files(cluster.directory)) > 20
                 cluster.start()
             for group in (NOBODY.pw_gid, os.getegid()):
-                assert readable_files(cluster.directory, group) == PUBLIC
+                assert readable_files(cluster.directory, group) == {"tusk.toml"}
             data = cluster.directory / "data"
             for name in ("namenode", "jobtracker", "coordinator", "scheduler", "node1/tasktracker"):
                 assert mode_of(data / name) == 0o700, name
