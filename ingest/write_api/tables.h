@@ -12,7 +12,7 @@
 #include "ingest/write_api/names.h"
 #include "ingest/write_api/open_table.h"
 #include "ingest/write_api/quotas.h"
-#include "sqlgateway/storage/catalog/privileges.h"
+#include "sqlgateway/execution/warehouse/names/table_lookup.h"
 
 namespace tusk::sql::ingest {
 

@@ -200,6 +200,7 @@ def test_no_other_way_gives_more(servers, grants):
         (DROP, "move the table", lambda: bob_can("dfs", "-mv", table, "/user/bob/taken")),
         (DROP, "delete the view", lambda: bob_can("dfs", "-rm", "-skipTrash", f"{WAREHOUSE}/{schema}/v")),
         (DROP, "drop the table in the metastore", lambda: succeeds(metastore.drop_table, schema, "t", True)),
+        ("COMMENT ON SCHEMA {s} IS 'mine'", "set an attribute of the schema", lambda: bob_can("dfs", "-setfattr", "-n", "user.comment", "-v", "mine", f"{WAREHOUSE}/{schema}")),
         (LIST, "list the schema", lambda: bob_can("dfs", "-ls", f"{WAREHOUSE}/{schema}")),
         (CREATE, "make a directory in the schema", lambda: bob_can("dfs", "-mkdir", f"{WAREHOUSE}/{schema}/own")),
     ]
