@@ -2,7 +2,6 @@
 Python models, those that send no SQL of their own, and most variants of the tests below."""
 import importlib
 
-import pytest
 from dbt.tests.adapter.grants import test_model_grants
 
 # For each module of dbt.tests.adapter, the names of its classes without the prefix Base.
