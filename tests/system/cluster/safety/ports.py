@@ -1,8 +1,10 @@
 """Finds the listening sockets of this network namespace, and tries whom each of them serves."""
 from __future__ import annotations
 
+import re
 import socket
 import struct
+import subprocess
 from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
@@ -27,10 +29,25 @@ def tcp_listeners() -> dict[tuple[str, int], int]:
             for row in kernel_table("tcp") if row[3] == TCP_LISTEN}
 
 
-def listening_sockets() -> list[Server]:
+def owner_of(server: tuple[str, int]) -> int:
+    """The process that listens there."""
+    listing = subprocess.check_output(["ss", "--no-header", "--listening", "--tcp", "--processes", "src", f"{server[0]}:{server[1]}"], text=True)
+    [pid] = set(re.findall(r"pid=(\d+)", listing))
+    return int(pid)
+
+
+def unix_address(bound: str, directory: Path) -> str:
+    if not bound.startswith("/proc/"):
+        return bound.replace("@", "\0", bound.startswith("@"))
+    # A socket that was bound through a descriptor of its directory has no other path in the kernel's table.
+    [path] = directory.rglob(Path(bound).name)
+    return str(path)
+
+
+def listening_sockets(directory: Path) -> list[Server]:
     for name in "tcp6", "udp", "udp6":
         assert not Path("/proc/thread-self/net", name).exists() or not kernel_table(name), f"this test cannot try the sockets in /proc/net/{name}"
-    paths = [row[7].replace("@", "\0", row[7].startswith("@")) for row in kernel_table("unix") if int(row[3], 16) & UNIX_ACCEPTS]
+    paths = [unix_address(row[7], directory) for row in kernel_table("unix") if int(row[3], 16) & UNIX_ACCEPTS]
     return [*sorted(tcp_listeners()), *sorted(paths)]
 
 
@@ -69,12 +86,15 @@ def has_http2_headers(reply: bytes) -> bool:
 EMPTY_CAPNP = struct.pack("<IIQ", 0, 1, 0)
 GRPC_HEADERS = b"".join(b"\0" + delimited(name) + delimited(value) for name, value in {
     b":method": b"POST", b":scheme": b"http", b":path": b"/no.Service/Call", b":authority": b"localhost", b"content-type": b"application/grpc"}.items())
+HADOOP_HEADER = b"\x0a" + delimited(b"\x0a" + delimited(b"\x0a\x00\x10\x01\x18\x01")) + b"\x12\x00"
 
 REQUEST = Opening("Tusk's requests", struct.pack("<IHHQII", len(EMPTY_CAPNP), 9999, 0, 1, 30000, 0) + EMPTY_CAPNP)
 BLOCKS = Opening("Tusk's blocks", struct.pack("<I", len(EMPTY_CAPNP)) + EMPTY_CAPNP)
 MESSAGE = Opening("Tusk's messages", BLOCKS.request, CLOSED)
+# Its struct has one field, the name of a job.
+SHUFFLE = Opening("the shuffle", struct.pack("<IIIQQ8s", 32, 0, 3, 1 << 48, (8 << 3 | 2) << 32 | 1, b"job_1_1"), CLOSED)
 HADOOP_RPC = Opening("Hadoop's RPC", b"hrpc\x09\x00\xdf" + sized(delimited(b"\x08\x02\x10\x00\x18\x41\x22\x00") + delimited(b"\x10\x01")))
-HADOOP_BLOCKS = Opening("Hadoop's blocks", b"\x00\x1c\x51" + delimited(b"\x10\x00\x18\x01"))
+HADOOP_BLOCKS = Opening("Hadoop's blocks", b"\x00\x1c\x51" + delimited(b"\x0a" + delimited(HADOOP_HEADER) + b"\x10\x00\x18\x01"))
 POSTGRES = Opening("PostgreSQL's protocol", struct.pack(">II", 19, 3 << 16) + b"user\0root\0\0")
 THRIFT = Opening("Thrift", b"\x80\x01\x00\x01" + sized(b"nothing") + b"\0\0\0\1\0")
 HBASE_RPC = Opening("HBase's RPC", b"HBas\0P" + sized(b"\x12" + delimited(b"ClientService")) + sized(delimited(b"\x08\x01\x1a" + delimited(b"Nothing"))))
@@ -87,7 +107,7 @@ OPEN_PAGES = [http("GET", path) for path in ("/healthz", "/readyz", "/metrics")]
 COLLECTOR_PAGES = 9880
 # The ports of docs/cluster/deployment.md, with the protocols that each of them speaks.
 OPENINGS = {
-    8020: [REQUEST, HADOOP_RPC], 9866: [BLOCKS, HADOOP_BLOCKS], 9867: [HADOOP_RPC], 8021: [REQUEST], 50050: [REQUEST], 13562: [MESSAGE],
+    8020: [REQUEST, HADOOP_RPC], 9866: [BLOCKS, HADOOP_BLOCKS], 9867: [HADOOP_RPC], 8021: [REQUEST], 50050: [REQUEST], 13562: [SHUFFLE],
     5432: [POSTGRES], 9083: [THRIFT], 9060: [GRPC], 8086: [GRPC], 9090: [THRIFT], 16020: [HBASE_RPC], 8023: [REQUEST],
     2181: [ZOOKEEPER, FOUR_LETTERS], 2888: [REQUEST], 9878: PAGES + OPEN_PAGES, 9870: [*PAGES, http("GET", "/webhdfs/v1/?op=LISTSTATUS")],
 } | dict.fromkeys((9864, 50030, 50060, 5480, 9061, 16030, 9879, 11000, 8888, 50081, COLLECTOR_PAGES), PAGES)

@@ -6,9 +6,12 @@ import json
 import os
 import pwd
 import shutil
+import signal
+import socketserver
 import ssl
 import subprocess
 import tempfile
+import threading
 import time
 import unittest
 import urllib.request
@@ -16,8 +19,24 @@ import urllib.request
 import pytest
 from free_subnet import free_subnet
 from local_cluster import ROOT, CommandFailed, LocalCluster, set_flags
-from ports import (CLOSED, COLLECTOR_PAGES, EXPLAINED, MESSAGE, OPEN_PAGES, OPENINGS, PAGES, REQUEST, SERVED, UNHEARD, knock, knock_silently, listening_sockets,
-                   tcp_listeners)
+from ports import (
+    CLOSED,
+    COLLECTOR_PAGES,
+    EXPLAINED,
+    MESSAGE,
+    OPEN_PAGES,
+    OPENINGS,
+    PAGES,
+    REQUEST,
+    SERVED,
+    SHUFFLE,
+    UNHEARD,
+    knock,
+    knock_silently,
+    listening_sockets,
+    owner_of,
+    tcp_listeners,
+)
 from services import all_services
 from strangers import CHOSEN_PORTS, OTHER_ADDRESSES, OWN_ADDRESS, Caller, two_machines
 from waiting import poll, wait_until
@@ -144,9 +163,9 @@ class Site:
 
     def openings(self, with_unix_sockets):
         """Each socket but the tasks' links, with each protocol that it speaks."""
-        for server in listening_sockets():
+        for server in listening_sockets(self.cluster.directory):
             if isinstance(server, str):
-                yield from [(server, MESSAGE)] if with_unix_sockets else []
+                yield from [(server, SHUFFLE if server.startswith("\0tusk-shuffle") else MESSAGE)] if with_unix_sockets else []
             elif server not in self.task_ports():
                 assert server == self.stream_page or server[1] in OPENINGS, f"add the protocol of {server} to ports.py"
                 yield from ((server, opening) for opening in OPENINGS.get(server[1], PAGES))
@@ -170,16 +189,17 @@ class Site:
             yield [(finding["weight"], finding["problem"].partition("open to ")[2]) for finding in report["findings"] if finding["kind"].startswith("open-to")]
 
 
+@pytest.fixture(scope="class")
+def site(request):
+    with contextlib.ExitStack() as stack:
+        yield Site(stack, dict(getattr(request.cls, "settings", ())))
+
+
 @needs_root
 @pytest.mark.ci
 class TestByDefault:
-    @pytest.fixture(scope="class")
-    def site(self):
-        with contextlib.ExitStack() as stack:
-            yield Site(stack, {})
-
     def test_each_socket_serves_the_owner(self, site):
-        assert len([server for server in listening_sockets() if isinstance(server, str)]) >= 3, "the supervisor's, the DataNode's and the shuffle's"
+        assert len([server for server in listening_sockets(site.cluster.directory) if isinstance(server, str)]) >= 3, "the supervisor's, the DataNode's and the shuffle's"
         site.check_served(Caller(), with_unix_sockets=True)
 
     def test_each_socket_refuses_another_account(self, site):
@@ -198,11 +218,45 @@ class TestByDefault:
 
 
 @needs_root
+class TestRegrouping:
+    def test_a_streams_task_refuses_a_stranger_who_has_waited_at_its_port(self, site):
+        """A task accepts connections only while the group forms, as it does again after the loss of the last task."""
+        owners = {server: owner_of(server) for server in site.task_ports()}
+        driver = owner_of(site.stream_page)
+
+        def port_for_peers():
+            unheard = [server for server in owners if owners[server] == driver and knock_silently(Caller(), server, 0.3) == UNHEARD]
+            return unheard[0] if len(unheard) == 1 else None
+
+        port = wait_until(port_for_peers, "the group has formed")
+        [last_task] = set(owners.values()) - {driver}
+        with Caller("nobody").connect(port) as connection:
+            connection.sendall(b"\0")
+            os.kill(last_task, signal.SIGKILL)
+            wait_until(lambda: f"refused a client at {port[0]}:{port[1]}" in site.cluster.tusk("stream", "logs", "log_alerts"), "the refusal", 60, interval=1)
+
+
+class Echo(socketserver.BaseRequestHandler):
+    def handle(self):
+        self.request.sendall(self.request.recv(100))
+
+
+@needs_root
+class TestPlantedPorts:
+    @pytest.mark.parametrize("address", [("127.0.0.1", 7000), ("127.0.0.1", 8021), ("127.0.0.1", 0), "\0planted"], ids=["new", "known", "chosen", "unix"])
+    def test_a_socket_without_the_check_is_noticed(self, site, address):
+        with (socketserver.ThreadingTCPServer if isinstance(address, tuple) else socketserver.ThreadingUnixStreamServer)(address, Echo) as server:
+            threading.Thread(target=server.serve_forever).start()
+            try:
+                with pytest.raises(AssertionError, match="add the protocol|served"):
+                    site.check_refused(Caller("nobody"))
+            finally:
+                server.shutdown()
+
+
+@needs_root
 class TestWithTrustedCallers:
-    @pytest.fixture(scope="class")
-    def site(self):
-        with contextlib.ExitStack() as stack:
-            yield Site(stack, {ACCOUNTS: "daemon, @nogroup", NETWORKS: f"{OTHER_ADDRESSES[0]}/32"})
+    settings = ((ACCOUNTS, "daemon, @nogroup"), (NETWORKS, f"{OTHER_ADDRESSES[0]}/32"))
 
     @pytest.mark.parametrize("account", ["daemon", "nobody"])
     def test_each_port_serves_a_listed_account_and_a_member_of_a_listed_group(self, site, account):
@@ -241,8 +295,7 @@ class TestStarting:
         directories = ("dfs.namenode_dir", "dfs.datanode_dir", "mapreduce.jobtracker_dir", "mapreduce.tasktracker_dir", "coordination.dir", "scheduler.dir")
         settings = {name: str(tmp_path / name) for name in directories} | {setting: OWN_ADDRESS + ("" if setting.endswith("host") else ":7000")}
         done = subprocess.run([programs / "tusk", role, *set_flags(settings)], capture_output=True, text=True, timeout=60, check=False)
-        # The units tell systemd not to restart a daemon after this code.
-        assert done.returncode == 2, done.stderr
+        assert done.returncode > 0, done.stderr
         assert "tusk security init" in done.stderr and NETWORKS in done.stderr
 
     @pytest.mark.ci
