@@ -6,6 +6,7 @@ import http.server
 import json
 import os
 import signal
+import subprocess
 import sys
 import threading
 import unittest
@@ -39,6 +40,15 @@ def count_by_tens(stream, path):
     windows = stream.map(lambda line: (int(line) // 10, 1)).key_by(lambda pair: pair[0]).window(TumblingEventTimeWindows.of(Time.milliseconds(10)))
     windows.reduce(lambda a, b: (a[0], a[1] + b[1])).map(str).sink_to(files(path))
 """
+OPEN_FILE = """
+import fsspec, sys
+with fsspec.filesystem("dfs").open(sys.argv[1], "wb") as file:
+    for line in sys.stdin.buffer:
+        file.write(line)
+        file.flush()
+"""
+# The tests replace sys.executable by an interpreter without fsspec.
+PYTHON_WITH_FSSPEC = sys.executable
 cluster: LocalCluster
 
 
@@ -72,6 +82,11 @@ def put(path, data):
 
 def figure(stream, name):
     return (json.loads(cluster.tusk("stream", "status", stream, "--json"))["driver"] or {}).get(name)
+
+
+def open_file(path):
+    """Returns a process that keeps the file open, and flushes each line of its input."""
+    return subprocess.Popen([PYTHON_WITH_FSSPEC, "-c", OPEN_FILE, path], stdin=subprocess.PIPE, bufsize=0, env=cluster.environment())
 
 
 def append_and_wait(stream, path, data, records):
@@ -221,16 +236,21 @@ live = FileSource.for_record_stream_format(StreamFormat.text_line_format(), "/{n
 count_by_tens(env.from_source(live, times, "live"), "/{name}/out")'''
         # A file's inode chooses its task, so the two files have different tasks in only some of the rounds.
         for name in ("scaled1", "scaled2", "scaled3"):
-            put(f"/{name}/in/fast", b"50\n")
+            put(f"/{name}/in/fast", b"1\n")
             run("--detached", "--parallelism", "3", program(name, body.format(name=name)))
             self.addCleanup(cluster.run, "tusk", "stream", "cancel", name)
-            wait_until(lambda name=name: figure(name, "records") == 1, "the first record")
+            append_and_wait(name, f"/{name}/in/fast", "50\n", 2)
+            wait_until(lambda name=name: lines_in(f"/{name}/out") == ["(0, 1)"], "the first window")
             cluster.tusk("stream", "restart", name, "--parallelism", "1")
-            append_and_wait(name, f"/{name}/in/slow", "10\n", 2)
-            cluster.tusk("stream", "restart", name, "--parallelism", "3")
-            append_and_wait(name, f"/{name}/in/fast", "200\n", 3)
-            append_and_wait(name, f"/{name}/in/slow", "60\n200\n", 5)
-            wait_until(lambda name=name: lines_in(f"/{name}/out") == ["(5, 1)", "(6, 1)"], "the window of the slow file")
+            with open_file(f"/{name}/in/slow") as slow:
+                slow.stdin.write(b"10\n")
+                wait_until(lambda name=name: figure(name, "records") == 3, "the slow file's first record")
+                cluster.tusk("stream", "restart", name, "--parallelism", "3")
+                append_and_wait(name, f"/{name}/in/fast", "200\n", 4)
+                slow.stdin.write(b"60\n200\n")
+            wait_until(lambda name=name: figure(name, "records") == 6, "all records")
+            self.assertEqual(figure(name, "late_records"), 1)
+            wait_until(lambda name=name: lines_in(f"/{name}/out") == ["(0, 1)", "(5, 1)", "(6, 1)"], "the window of the slow file")
             cluster.tusk("stream", "stop", name)
 
     def test_a_bounded_program_that_keeps_its_state_gives_new_records_their_windows(self):
