@@ -97,7 +97,7 @@ Result<std::unique_ptr<JobFiles>> JobFiles::Open(const std::string& root, uint64
 }
 
 Status JobFiles::Reset() {
-  const storage::OwnEntries entries{.closed = {"cache", "jobs", "lock", "logs", "spare"}};
+  const storage::OwnEntries entries{.closed = {"cache", "epoch", "jobs", "lock", "logs", "spare"}};
   TUSK_TRY(storage::MakePrivateDirectory(root_, entries));
   const std::string lock = root_ + "/lock";
   lock_ = net::Descriptor();

@@ -125,10 +125,15 @@ class OutputAttributes(unittest.TestCase):
         self.assertIn("22023", cluster.psql("ann", "SET tusk.umask = '9'").stderr)
         self.assertIn("octal", cluster.refused("sql", "-c", "COPY (SELECT 1) TO 'dfs:///refused.csv'", env={"PGOPTIONS": "-c tusk.umask=private"}))
 
-    def test_external_table_and_added_partition(self):
+    def test_the_new_directories_of_an_external_table(self):
+        ann("hive", "-e", "CREATE EXTERNAL TABLE deep (n INT) LOCATION '/user/ann/deep/table'", env={"TUSK_DFS_UMASK": "027"})
+        # The table's own directory has its privileges instead.
+        self.assertEqual(cluster.tusk("dfs", "-stat", "%a", "/user/ann/deep", "/user/ann/deep/table").split(), ["750", "700"])
+
+    def test_added_and_renamed_partitions(self):
         def write(directory):
             table = "made_" + directory.rsplit("/", 1)[1]
-            ann("hive", "-e", f"""CREATE EXTERNAL TABLE {table} (n INT) PARTITIONED BY (a STRING, b STRING) LOCATION '{directory}/new/table';
+            ann("hive", "-e", f"""CREATE EXTERNAL TABLE {table} (n INT) PARTITIONED BY (a STRING, b STRING) LOCATION '{directory}';
                                   ALTER TABLE {table} ADD PARTITION (a='1', b='1');
                                   INSERT INTO {table} PARTITION (a='1', b='1') SELECT 1;
                                   ALTER TABLE {table} PARTITION (a='1', b='1') RENAME TO PARTITION (a='2', b='2')""", env=PRIVATE)
