@@ -7,6 +7,7 @@ import select
 import socket
 import subprocess
 import time
+import urllib.parse
 
 import grpc
 import psycopg
@@ -92,7 +93,8 @@ def test_webhdfs_serves_another_user_and_the_namenodes_pages(cluster, stack):
 
 @pytest.mark.ci
 def test_the_console_serves_another_user(cluster, stack):
-    address = (f"{cluster.subnet}.254", 8890)
+    url = urllib.parse.urlsplit(cluster.processes()["console"]["url"])
+    address = (url.hostname, url.port)
     refusal, _ = begin_until_refused(stack, address, "POST", ["/api/sql/history/clear"] * 520, {"Cookie": "tusk_user=ann", "Content-Type": "application/json"})
     assert refusal.status == 503
     began = time.monotonic()
@@ -149,6 +151,8 @@ def test_a_datanode_serves_another_user(start_cluster, stack):
 def test_a_tablet_server_serves_another_reader_of_changes(start_cluster, stack):
     cluster = start_cluster("--tablets", "--no-console", nodes=1)
     cluster.tusk("tablets", "create", "t", "f")
+    for user in "ann", "bob":
+        cluster.tusk("tablets", "grant", "t", user, "read")
     change = bigtable_admin.UpdateTableRequest(table={"name": "projects/p/instances/i/tables/t", "change_stream_config": {"retention_period": {"seconds": 86400}}},
                                                update_mask={"paths": ["change_stream_config"]})
     with grpc.insecure_channel(f"{cluster.subnet}.1:8086", [("grpc.enable_http_proxy", 0)]) as admin:
