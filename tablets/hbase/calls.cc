@@ -180,6 +180,13 @@ std::string RefuseCall(MessageHeader call, const Status& reason) {
   constexpr int64_t kUnknown = 0, kUnknownMethod = 1;
   ThriftValue exception = ThriftValue::Struct();
   exception.Set(1, ThriftValue::Binary(reason.message()));
+  // All calls declare IOError, and happybase cannot print the message of the other exception.
+  if (reason.code() == Code::kPermissionDenied) {
+    ThriftValue reply = ThriftValue::Struct();
+    reply.Set(static_cast<int16_t>(Throws::kIoError), std::move(exception));
+    call.kind = MessageKind::kReply;
+    return EncodeMessage(call, reply);
+  }
   exception.Set(2, ThriftValue::Number(ThriftType::kI32, reason.code() == Code::kUnimplemented ? kUnknownMethod : kUnknown));
   call.kind = MessageKind::kException;
   return EncodeMessage(call, exception);

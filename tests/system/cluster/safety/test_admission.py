@@ -10,8 +10,13 @@ import subprocess
 import tempfile
 from pathlib import Path
 
+import grpc
+import happybase
+import hdfs_native
 import pytest
 from local_cluster import LocalCluster, set_flags
+from ports import tcp_listeners
+from s3_gateway import s3_client
 from strangers import OTHER_ADDRESSES, OWN_ADDRESS, as_account, in_network, two_machines
 from waiting import wait_until
 
@@ -25,12 +30,13 @@ BROWSER = {"Accept-Language": "en"}
 def cluster():
     names = {"security.host_names": "all.example.org, *.pages.example.org", "dfs.http_names": "files.example.org",
              "console.host_names": "console.example.org", "s3gateway.domains": "s3.example.org"}
-    with LocalCluster("--s3", *set_flags(names), nodes=1) as started:
+    with LocalCluster("--s3", "--tablets", *set_flags(names), nodes=1) as started:
         yield started
 
 
 def server_of(cluster, setting):
-    host, port = cluster.setting(setting).split(":")
+    # By default the console is at the gateway's host.
+    host, port = (cluster.setting(setting) or f"{cluster.sql_address()[0]}:8888").split(":")
     return host, int(port)
 
 
@@ -114,6 +120,7 @@ def test_commands_of_another_account_say_at_once_how_it_can_be_admitted(cluster)
     with tempfile.TemporaryDirectory(prefix="tusk-test-") as home:
         os.chmod(home, 0o755)
         addresses = set_flags({name: cluster.setting(name) for name in ("dfs.namenode_address", "mapreduce.jobtracker_address")})
+        shutil.copy(cluster.program("tusk_streaming"), home)
         tusk = [shutil.copy(cluster.program("tusk"), home), *addresses, "--set", "dfs.user=root"]
         host, port = cluster.sql_address()
         for command in ([*tusk, "dfs", "-ls", "/"], [*tusk, "job", "list"],
@@ -122,6 +129,25 @@ def test_commands_of_another_account_say_at_once_how_it_can_be_admitted(cluster)
             # Tusk's clients would try for a minute if they took the refusal for an outage.
             done = subprocess.run(command, user="nobody", cwd=home, env={"PATH": os.defpath}, capture_output=True, text=True, timeout=30, check=False)
             assert done.returncode != 0 and "account nobody" in done.stderr and "security.trusted_accounts" in done.stderr, done
+
+
+@needs_root
+def test_other_libraries_show_the_refusal_as_an_error_of_their_protocol(cluster):
+    tablets, namenode = f"{cluster.subnet}.1", cluster.setting("dfs.namenode_address")
+
+    def call_grpc():
+        with grpc.insecure_channel(f"{tablets}:8086", [("grpc.enable_http_proxy", 0), ("grpc.use_local_subchannel_pool", 1)]) as channel:
+            channel.unary_unary("/google.bigtable.admin.v2.BigtableTableAdmin/ListTables")(b"\x0a\x16projects/p/instances/i", timeout=60)
+
+    calls = {"AccessDenied": lambda: s3_client(cluster).list_buckets(), "PERMISSION_DENIED": call_grpc,
+             "IOError": lambda: happybase.Connection(tablets).tables(),
+             "AccessControlException": lambda: hdfs_native.Client(f"hdfs://{namenode}").get_file_info("/")}
+    for kind, call in calls.items():
+        # The owner comes first, because the other account may be unable to read the modules that a call imports.
+        call()
+        with as_account("nobody"), pytest.raises(Exception, match="account nobody.*security.trusted_accounts") as refused:
+            call()
+        assert kind in refused.exconly()
 
 
 @needs_root
@@ -162,3 +188,17 @@ def test_a_collector_takes_syslog_only_from_trusted_networks(programs, tmp_path)
 
         wait_until(lambda: spooled(OTHER_ADDRESSES[1]) == 2, "both messages of the trusted sender are in the spool")
         assert spooled(OTHER_ADDRESSES[0]) == 0
+
+
+@needs_root
+def test_an_account_that_a_user_namespace_does_not_map_is_refused(programs, tmp_path):
+    """The daemon's own account has the ID with which the kernel reports all others there."""
+    with two_machines(), contextlib.ExitStack() as stack:
+        settings = {"dfs.namenode_dir": str(tmp_path / "namenode"), "dfs.namenode_log_segment": "1m", "dfs.namenode_http_address": "127.0.0.1:9870"}
+        command = ["unshare", "--map-user=65534", programs / "tusk", "namenode", *set_flags(settings)]
+        stack.callback(stack.enter_context(subprocess.Popen(command)).kill)
+        wait_until(lambda: ("127.0.0.1", 9870) in tcp_listeners(), "the NameNode listens")
+        assert ask(("127.0.0.1", 9870), "/healthz", {})[0] == 200
+        with as_account("daemon"):
+            status, text = ask(("127.0.0.1", 9870), "/status.json", {})
+        assert status == 403 and "user namespace" in text
