@@ -20,7 +20,8 @@ Result<std::optional<catalog::Relation>> LookUpRelation(std::shared_ptr<dfs::Fil
 Status CheckMayWrite(dfs::FileSystem& files, const std::string& user, const FilesOfUser& files_of, const std::string& path,
                      const catalog::Relation& table, catalog::Privileges needed) {
   constexpr uint8_t kWriteAndEnter = 3;
-  const std::string not_granted = "the table's owner has not granted " + std::string(catalog::PrivilegeNames(needed).front());
+  const std::string not_granted =
+      "permission denied, because the table's owner has not granted " + std::string(catalog::PrivilegeNames(needed).front());
   const Securable object{
       .schema = table.schema, .name = table.name, .path = table.folder, .owner = table.definition ? "" : table.owner};
   const Result<std::string> lender = FindLender(files, user, files_of, path, object, needed);

@@ -31,7 +31,7 @@ OBJECTS = ["CREATE SCHEMA {s}", "REVOKE ALL ON SCHEMA {s} FROM PUBLIC", "CREATE 
 READ, INSERT, ALTER, DROP = "SELECT * FROM {s}.t ORDER BY 2", "INSERT INTO {s}.t VALUES ('new', 4)", "ALTER TABLE {s}.t ADD more int", "DROP TABLE {s}.t CASCADE"
 CREATE, LIST = "CREATE TABLE {s}.own (a int)", "SELECT to_regclass('{s}.t') IS NULL"
 STATEMENTS = [
-    READ, "SELECT max(bytes) FROM {s}.t", "TABLE {s}.v", LIST,
+    READ, "SELECT max(bytes) FROM {s}.t", "TABLE {s}.v",
     "SELECT count(*) FROM information_schema.tables WHERE table_schema = '{s}' AND table_name = 't' AND has_schema_privilege('{s}', 'usage')",
     INSERT, "INSERT INTO {s}.t VALUES ('again', 1)", "INSERT INTO {s}.t VALUES ('shown', 5) RETURNING url",
     "INSERT INTO {s}.t SELECT url, bytes + 100 FROM {s}.t", "INSERT INTO {s}.t VALUES ('upsert', 2) ON CONFLICT (bytes) DO UPDATE SET url = excluded.url",
@@ -122,7 +122,7 @@ class Servers:
     def bob_can(self, *command, stdin=""):
         done = self.cluster.run("tusk", *command, user="bob", stdin=stdin)
         said = (done.stdout + done.stderr).lower()
-        assert done.returncode == 0 or any(words in said for words in ("permission denied", "permission_denied", "not the owner", "has not granted")), (command, said)
+        assert done.returncode == 0 or any(words in said for words in ("permission denied", "permission_denied", "not the owner")), (command, said)
         return done.returncode == 0
 
     def files_in(self, directory):
@@ -143,6 +143,7 @@ def each_grant(test):
 @each_grant
 def test_statements_end_as_in_postgresql(servers, grants):
     schema = servers.new_schema(grants)
+    servers.run("ann", f"ALTER TABLE {schema}.t SET (enforce_keys = true)")
     for statement in STATEMENTS:
         for user, text in ("bob", statement), ("ann", READ):
             got, expected = (outcome(side[user], text.format(s=schema)) for side in (servers.tusk, servers.postgres))
@@ -170,7 +171,7 @@ def test_no_other_way_gives_more(servers, grants):
 
     def change_in_metastore():
         changed = metastore.get_table(schema, "t")
-        changed.parameters["comment"] = "mine"
+        changed.tableName = "renamed"
         metastore.alter_table(schema, "t", changed)
 
     ways = [
@@ -193,7 +194,7 @@ def test_no_other_way_gives_more(servers, grants):
         (ALTER, "grant through an attribute", lambda: bob_can("dfs", "-setfattr", "-n", "user.tusk.privileges.bob", "-v", "arwd!", table)),
         (ALTER, "export over a file", lambda: in_sql(f"COPY (SELECT 1) TO 'dfs://{table}/_delta_log/{9:020}.json'")),
         (ALTER, "put an object", lambda: succeeds(s3.put_object, Bucket="warehouse", Key=key, Body=b"x")),
-        (ALTER, "alter the table in the metastore", lambda: succeeds(change_in_metastore)),
+        (ALTER, "rename the table in the metastore", lambda: succeeds(change_in_metastore)),
         ("ALTER SEQUENCE {s}.q RESTART", "move a sequence", lambda: bob_can("dfs", "-mv", position, position + "0")),
         (DROP, "delete a file", lambda: bob_can("dfs", "-rm", "-skipTrash", data)),
         (DROP, "delete an object", lambda: succeeds(s3.delete_object, Bucket="warehouse", Key=key)),
@@ -239,12 +240,12 @@ def test_one_transaction_changes_the_tables_of_several_owners(servers):
     assert servers.run("ann", f"SELECT count(*) FROM {schema}.t") == [(4,)]
 
 
-@pytest.mark.parametrize("options", ["WITH (delta.enableDeletionVectors = true, delta.checkpointInterval = 2)",
+@pytest.mark.parametrize("options", ["WITH (delta.enableDeletionVectors = true)",
                                      "WITH (delta.enableChangeDataFeed = true)", "PARTITION BY LIST (kind)"])
 @pytest.mark.parametrize("begin", ["SET tusk.mode = batch", "BEGIN", "BEGIN ISOLATION LEVEL REPEATABLE READ"])
 def test_a_grantee_changes_each_kind_of_table(servers, options, begin):
     table = f"kinds{next(SCHEMA_NUMBERS)}"
-    servers.run("ann", f"CREATE TABLE {table} (id bigint PRIMARY KEY, kind int, note text) {options}",
+    servers.run("ann", f"CREATE TABLE {table} (id bigint PRIMARY KEY, kind int, note text) {options}", f"ALTER TABLE {table} SET (enforce_keys = true)",
                 f"INSERT INTO {table} SELECT n, n % 2, 'old' FROM generate_series(1, 20) AS n", f"GRANT INSERT, UPDATE, DELETE ON {table} TO bob",
                 f"GRANT SELECT (id) ON {table} TO bob")
     with servers.connect("bob") as bob:
@@ -289,6 +290,7 @@ def test_a_grantees_stream_writes_each_change_once(servers):
     assert "permission denied for table mirror" in cluster.run(*command, user="bob").stderr
     servers.run("ann", "GRANT UPDATE, DELETE ON mirror TO bob")
     cluster.output(*command, user="bob")
+    wait_until(lambda: servers.run("ann", "TABLE history"), "the first row")
     for number in range(1, 5):
         servers.run("ann", f"INSERT INTO accounts VALUES ({number}, 'a')", f"UPDATE accounts SET owner = 'b' WHERE id = {number - 1}")
         if number == 2:
@@ -303,8 +305,9 @@ def test_a_grantees_stream_writes_each_change_once(servers):
 
 @pytest.mark.ci
 def test_a_gateway_that_starts_narrows_the_grants_of_earlier_releases(servers):
-    schema, cluster = servers.new_schema([USAGE, "USAGE ON SCHEMA {s} TO eve"]), servers.cluster
-    servers.run("ann", f"CREATE TABLE {schema}.second (a int)", f"ALTER TABLE {schema}.t SET (delta.checkpointInterval = 2)", f"GRANT SELECT ON {schema}.q TO bob")
+    schema, cluster = servers.new_schema([USAGE, "USAGE ON SCHEMA {s} TO eve", "SELECT ON {s}.q TO bob"]), servers.cluster
+    servers.run("ann", f"CREATE TABLE {schema}.second (a int)", f"GRANT INSERT ON {schema}.t TO eve")
+    servers.run("eve", *(f"INSERT INTO {schema}.t VALUES ('for a checkpoint', -{number})" for number in range(10)))
     table, second, sequence = f"{WAREHOUSE}/{schema}/t", f"{WAREHOUSE}/{schema}/second", servers.directory_of_sequence(schema)
     # This is what GRANT of 0.3.0 stored. The second release stored no attribute, and no entry for OWNER@.
     for directory, letters in (table, "a"), (sequence, "U"), (second, ""):

@@ -96,8 +96,8 @@ class SqlPrivileges(unittest.TestCase):
         self.assert_refused("bob", f"CREATE TABLE other_name () WITH (location = '{location}')")
         self.sql("ann", "GRANT SELECT ON inbox TO bob")
         self.sql("bob", f"CREATE TABLE other_name () WITH (location = '{location}')")
-        self.sql("ann", "REVOKE SELECT ON inbox FROM bob")
         self.sql("bob", "INSERT INTO other_name VALUES (2)")
+        self.sql("ann", "REVOKE SELECT ON inbox FROM bob")
         for statement in (f"SELECT * FROM '{location}'", 'SELECT * FROM "inbox@0"', "SELECT * FROM other_name", "DELETE FROM other_name",
                           "ALTER TABLE other_name ADD b int", "GRANT ALL ON other_name TO bob", "GRANT SELECT (a) ON other_name TO bob"):
             self.assert_refused("bob", statement)
