@@ -12,6 +12,7 @@
 #include "sqlgateway/server/worker/hive/database_attributes.h"
 #include "sqlgateway/server/worker/hive/statements.h"
 #include "sqlgateway/server/worker/nested_tables.h"
+#include "sqlgateway/server/worker/operations/grant.h"
 #include "sqlgateway/server/worker/operations/operations.h"
 #include "sqlgateway/server/worker/session_umask.h"
 #include "sqlgateway/storage/files/file_listing.h"
@@ -210,6 +211,7 @@ Result<Outcome> RunHive(Work& work, FileChanges& files, const hive::CreateTable&
   // A managed table with a location of its own owns the files there.
   if (!is_external && !create.location.empty()) table.properties.emplace(hive::kPurgeProperty, "true");
   TUSK_TRY(is_external || !create.location.empty() ? CreateExternalTable(work, create, table) : CreateDeltaTable(work, table));
+  if (!is_external && !create.location.empty()) TUSK_TRY(CloseDirectoryOfNewHiveTable(work, table.name()));
   if (!create.query) return Outcome{"CREATE TABLE"};
 
   TUSK_ASSIGN(const HiveTable made, OpenHiveTarget(work, {table.relation.schema, table.relation.name}));

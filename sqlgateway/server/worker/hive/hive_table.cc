@@ -114,7 +114,9 @@ Result<HiveTable> OpenHiveTable(Work& work, const hive::TableName& name) {
     table.relation.definition = std::make_shared<const catalog::Definition>(std::move(shown));
   }
   if (table.relation.is_table()) {
-    TUSK_ASSIGN(table.snapshot, work.names.Described(table.relation));
+    const Result<tables::SnapshotPtr> described = work.names.Described(table.relation);
+    if (described.status().code() == Code::kPermissionDenied) return warehouse::PermissionDenied({.name = name.name});
+    TUSK_ASSIGN(table.snapshot, described);
     DescribeDeltaTable(&table);
   } else {
     TUSK_TRY(DescribeHiveDefinition(work, &table));

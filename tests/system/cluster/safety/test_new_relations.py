@@ -49,10 +49,13 @@ def create_one_of_each(cluster: LocalCluster, user: str, schema: str) -> list[st
                 "CREATE TABLE parts (n int, k int) PARTITION BY RANGE (k)", "CREATE TABLE part PARTITION OF parts DEFAULT", "INSERT INTO parts VALUES (1, 1)",
                 "CREATE TABLE undropped AS TABLE t", "DROP TABLE undropped", "UNDROP TABLE undropped")
     cluster.tusk("load", "loaded.csv", "--table", f"{schema}.loaded", user=user)
+    cluster.tusk("dfs", "-mkdir", f"{home}/{schema}/adopted", user=user)
+    cluster.tusk("dfs", "-put", "-", f"{home}/{schema}/adopted/rows", stdin="1\n", user=user)
+    cluster.tusk("hive", "-e", f"CREATE TABLE {schema}.adopted (n int) LOCATION '{home}/{schema}/adopted'", user=user)
     cluster.tusk("hive", "-e", f"USE {schema}; CREATE TABLE h AS SELECT * FROM t; CREATE VIEW hv AS SELECT * FROM t; "
                                f"CREATE EXTERNAL TABLE he (n int) LOCATION '{home}/{schema}/he'; INSERT INTO he VALUES (1); "
                                f"INSERT OVERWRITE TABLE he SELECT 2; CREATE TABLE hm LOCATION '{home}/{schema}/hm' AS SELECT * FROM t", user=user)
-    names = "t t_id_seq copied selected v m c q elsewhere model parts part undropped loaded h hv he hm"
+    names = "t t_id_seq copied selected v m c q elsewhere model parts part undropped loaded adopted h hv he hm"
     return [f"{schema}.{name}" for name in names.split()]
 
 
