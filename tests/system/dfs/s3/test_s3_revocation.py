@@ -2,6 +2,7 @@
 import contextlib
 import http.client
 import itertools
+import subprocess
 import time
 
 import pytest
@@ -31,13 +32,17 @@ def bucket(cluster, ann):
     return name
 
 
+def await_unfinished_file(cluster, bucket):
+    return wait_until(lambda: [word for word in cluster.tusk("dfs", "-ls", "-R", f"/buckets/{bucket}").split() if word.endswith("._COPYING_")], "the write")[0]
+
+
 @contextlib.contextmanager
 def slow_put(cluster, user, bucket, target, status=200):
     """Yields the path of the unfinished file, and sends the body's last byte afterwards."""
     with contextlib.closing(http.client.HTTPConnection(f"{cluster.subnet}.254", PORT, timeout=60)) as connection:
         headers = {"Authorization": f"AWS {user}:unchecked", "Date": time.strftime("%a, %d %b %Y %H:%M:%S GMT", time.gmtime()), "Content-Length": "3"}
         connection.request("PUT", f"/{bucket}/{target}", b"ne", headers)
-        yield wait_until(lambda: [word for word in cluster.tusk("dfs", "-ls", "-R", f"/buckets/{bucket}").split() if word.endswith("._COPYING_")], "the put")[0]
+        yield await_unfinished_file(cluster, bucket)
         connection.send(b"w")
         assert connection.getresponse().status == status
 
@@ -84,6 +89,16 @@ def test_an_overwrite_works_where_new_files_belong_to_the_directorys_owner(clust
         bob.put_object(Bucket=bucket, Key="key", Body=body)
     assert read_object(bob, bucket, "key") == b"new"
     assert cluster.tusk("dfs", "-stat", "%u", f"/buckets/{bucket}/key") == "ann\n"
+
+
+def test_what_the_shell_appends_to_a_private_object_is_private_meanwhile(cluster, ann, bucket):
+    path = f"/buckets/{bucket}/key"
+    ann.put_object(Bucket=bucket, Key="key", Body=b"old")
+    cluster.tusk("dfs", "-chmod", "600", path, user="ann")
+    with subprocess.Popen([cluster.program("tusk"), "dfs", "-appendToFile", "-n", "-", path], stdin=subprocess.PIPE, env=cluster.environment("ann")) as shell:
+        assert "Permission denied" in cluster.refused("dfs", "-cat", await_unfinished_file(cluster, bucket), user="bob")
+        shell.stdin.write(b"new")
+    assert read_object(ann, bucket, "key") == b"oldnew"
 
 
 def test_a_writer_who_loses_the_right_during_a_put_leaves_the_old_object(cluster, ann, bucket):
