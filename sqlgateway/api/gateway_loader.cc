@@ -78,13 +78,13 @@ Status GatewayLoader::LoadBatches(const warehouse::BatchLoad& load) {
 }
 
 Status GatewayLoader::LoadFilesOnce(dfs::FileSystem& files, const warehouse::LoadedTable& table,
-                                    const std::vector<std::string>& paths, const std::string& marker,
+                                    const std::vector<std::string>& paths, const std::string& ticket,
                                     const std::function<void()>& tick) {
   constexpr size_t kReadBytes = 1 << 20;
-  TUSK_ASSIGN(const bool was_done, files.Exists(marker));
+  TUSK_ASSIGN(const bool was_done, files.Exists(ticket + ".used"));
   if (was_done) return OkStatus();
   TUSK_TRY(Connect());
-  TUSK_TRY(StatusOf(pq::Execute(connection_.get(), FormatSql("SET tusk.commit_marker = {}", SqlString(marker))).get()));
+  TUSK_TRY(StatusOf(pq::Execute(connection_.get(), FormatSql("SET tusk.commit_ticket = {}", SqlString(ticket))).get()));
   size_t opened = 0;
   std::unique_ptr<dfs::InputStream> in;
   const auto next = [&]() -> Result<std::string> {
@@ -104,7 +104,7 @@ Status GatewayLoader::LoadFilesOnce(dfs::FileSystem& files, const warehouse::Loa
       Copy(FormatSql("COPY {} ({}) FROM STDIN (FORMAT csv)", NameOfLoadedTable(table.name), SqlNameList(table.columns)), next);
   connection_.reset();
   if (copied.ok()) return copied;
-  TUSK_ASSIGN(const bool is_done, files.Exists(marker));
+  TUSK_ASSIGN(const bool is_done, files.Exists(ticket + ".used"));
   return is_done ? OkStatus() : copied;
 }
 

@@ -23,9 +23,10 @@ class GatewayLoader {
   // Fails unless the user may load these columns.
   Status Check(const warehouse::LoadedTable& table);
   Status LoadBatches(const warehouse::BatchLoad& load);
-  // Adds the lines of CSV in these files, unless the file `marker` exists. The commit creates it. `tick` is called while data flows.
+  // Adds the lines of CSV in these files, unless a commit has used `ticket`, which is a directory (tusk.commit_ticket).
+  // `tick` is called while data flows.
   Status LoadFilesOnce(dfs::FileSystem& files, const warehouse::LoadedTable& table, const std::vector<std::string>& paths,
-                       const std::string& marker, const std::function<void()>& tick);
+                       const std::string& ticket, const std::function<void()>& tick);
 
  private:
   Status Connect();

@@ -26,6 +26,7 @@ using LineOut = mr::Out<std::string_view, mr::Nothing>;
 constexpr size_t kRowBufferBytes = 1 << 20;
 constexpr uint64_t kDefaultSplitBytes = 128ull << 20;
 constexpr uint64_t kMaxResultBytes = 1 << 20;
+constexpr const char* kCommitTicket = "/ticket";
 
 std::string Argument(const mr::Context& context, std::string_view name) { return context.Get(name); }
 
@@ -68,7 +69,7 @@ Status LoadStagedRows(mr::ReduceRun& run, const std::vector<std::string>& column
   LineOut out(run.emitter);
   if (paths.empty()) return out(shown + " is as it was: the job has no rows"), OkStatus();
   GatewayLoader gateway(Argument(run.context, table_argument::kGateway), UserOfFiles(run.fs));
-  TUSK_TRY(ToPlainStatus(gateway.LoadFilesOnce(run.fs, table, paths, staging + "/committed", [&run] { run.progress.Beat(); })));
+  TUSK_TRY(ToPlainStatus(gateway.LoadFilesOnce(run.fs, table, paths, staging + kCommitTicket, [&run] { run.progress.Beat(); })));
   out(shown + " has the rows of the job");
   return run.emitter.status();
 }
@@ -243,6 +244,7 @@ Status Prepare(const TableShapes& shapes, const mr::UsageText& usage, mr::Prepar
     TUSK_TRY(ToPlainStatus(gateway.Check({{relation->schema, relation->name}, NamesOfFields(shapes.output)})));
     set(table_argument::kGateway, job.config.Get(kGatewayAddress));
     set(table_argument::kStaging, job.folder + "/rows");
+    TUSK_TRY(job.fs->Mkdirs(job.folder + "/rows" + kCommitTicket));
     // Without SELECT, a value that does not fit its column is found when the rows are loaded.
     const auto snapshot = warehouse->catalog().Snapshot(relation->folder);
     return snapshot.ok() ? CheckWritable(name, (*snapshot)->metadata, shapes.output) : OkStatus();

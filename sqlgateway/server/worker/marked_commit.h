@@ -1,4 +1,5 @@
 // Commits of a session that has set tusk.commit_marker, which creates that marker in the same step (dfs/client/commit_markers.h).
+// One that has set tusk.commit_ticket renames that path in the step, so the commit fails if another has used the ticket.
 //
 // Thread: the session's.
 #pragma once
@@ -26,6 +27,10 @@ inline Status CommitWithMarker(Work& work, std::vector<dfs::RenameStep> file_mov
     const dfs::CommitMarkers markers{std::string(dfs::PathParent(path))};
     TUSK_ASSIGN(dfs::RenameStep step, markers.Prepare(work.catalog.files(), dfs::PathName(path)));
     file_moves.insert(file_moves.begin(), std::move(step));
+  }
+  if (const std::string ticket = has_effect ? SettingOf(work.state, "tusk.commit_ticket").value_or("") : ""; !ticket.empty()) {
+    TUSK_ASSIGN(const std::string path, dfs::NormalizePath(ticket));
+    file_moves.push_back({path, path + ".used"});
   }
   return warehouse::Commit(work, file_moves);
 }

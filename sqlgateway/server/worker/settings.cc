@@ -56,6 +56,7 @@ constexpr SessionSetting kSettings[] = {
     {"transaction_isolation", "read committed", "enum", "Isolation of this transaction."},
     {"transaction_read_only", "off", "bool", "Whether this transaction changes nothing."},
     {"tusk.commit_marker", "", "string", "A DFS path that commits create atomically, so that a workflow step takes effect once."},
+    {"tusk.commit_ticket", "", "string", "A DFS path to whose name a commit adds .used, so that only one commit can happen."},
     {"tusk.dialect", "postgres", "enum", "postgres or hive: the language of the session's statements."},
     {"tusk.enforce_keys", "off", "bool", "Whether new keys are enforced, for tables without the option enforce_keys."},
     {"tusk.loose_types", "warn", "enum",

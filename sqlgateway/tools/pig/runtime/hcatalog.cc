@@ -82,6 +82,11 @@ Result<InputRows> ReadTable(warehouse::Warehouse& warehouse, const std::string& 
 Result<TableAppend> PlanAppend(warehouse::Warehouse& warehouse, const Step& store, const std::string& partition) {
   TUSK_ASSIGN(const warehouse::TableName parsed, ParseHiveTableName(store.path));
   if (parsed.version >= 0) return InvalidArgument("HCatStorer cannot write to an earlier version of a table");
+  if (const auto relation = warehouse.Resolve(parsed.name); relation.ok()) {
+    TUSK_TRY(ToPlainStatus(warehouse::RequireWriteAccess(warehouse.catalog().files(), relation->folder,
+                                                         "Store the rows in files and add them with COPY, or let the table's "
+                                                         "owner give you that access with tusk dfs -setfacl.")));
+  }
   TUSK_ASSIGN(const warehouse::Target table, warehouse.OpenTable(parsed));
   TableAppend append{.table = parsed.name, .query = store.query};
   std::string list;

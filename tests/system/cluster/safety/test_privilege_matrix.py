@@ -274,11 +274,26 @@ def test_ingest_replaces_and_deletes_rows_only_with_those_privileges(servers):
         assert servers.run("ann", "TABLE stock ORDER BY 1") == rows
 
 
-def test_hive_tables_of_plain_files_name_the_remedy(servers):
+@pytest.mark.ci
+def test_a_ticket_lets_only_one_attempt_of_a_job_commit(servers):
+    schema = servers.new_schema([USAGE, "INSERT ON {s}.t TO bob"])
+    servers.cluster.tusk("dfs", "-mkdir", "/user/bob/ticket", user="bob")
+    with servers.connect("bob") as first, servers.connect("bob") as second:
+        for attempt in first, second:
+            attempt.execute(f"SET tusk.commit_ticket = '/user/bob/ticket'; BEGIN; INSERT INTO {schema}.t VALUES ('once', 9)")
+        assert [outcome(attempt, "COMMIT")[0] for attempt in (first, second)] == ["done", "40001"]
+    assert servers.bob_can("dfs", "-stat", "/user/bob/ticket.used")
+    assert servers.run("ann", f"SELECT count(*) FROM {schema}.t") == [(4,)]
+
+
+def test_programs_that_write_files_themselves_name_the_remedy(servers):
     hive = ("hive", "-e")
     servers.cluster.tusk(*hive, "CREATE EXTERNAL TABLE plain (a int) STORED AS TEXTFILE", user="ann")
     servers.run("ann", "GRANT SELECT, INSERT ON plain TO bob")
     assert "-setfacl" in servers.cluster.refused(*hive, "INSERT INTO plain VALUES (1)", user="bob")
+    servers.run("ann", "CREATE TABLE of_pig (a int)", "GRANT SELECT, INSERT ON of_pig TO bob")
+    script = "rows = LOAD 'of_pig' USING org.apache.hive.hcatalog.pig.HCatLoader(); STORE rows INTO 'of_pig' USING org.apache.hive.hcatalog.pig.HCatStorer();"
+    assert "-setfacl" in servers.cluster.refused("pig", "-e", script, user="bob")
 
 
 def test_a_grantees_stream_writes_each_change_once(servers):

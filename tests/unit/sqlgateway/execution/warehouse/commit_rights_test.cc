@@ -25,7 +25,7 @@ class ConfinedStepTest : public ::testing::Test {
     return std::ranges::count(step_.conditions, pin) == 1;
   }
 
-  testing::FakeFileSystem files_;
+  testing::FakeFileSystem files_{testing::FakeFileSystem::Options{.user = "bob"}};
   dfs::AtomicChange step_;
 };
 
