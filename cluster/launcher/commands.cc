@@ -118,10 +118,25 @@ uint16_t FreePort(const std::string& subnet, uint16_t usual) {
   return usual;
 }
 
-// It needs its workers' program, and a port that no PostgreSQL of this machine holds on all addresses.
-bool CanHaveSqlGateway(const std::string& subnet) {
+bool HasSetting(const ClusterOptions& options, std::string_view name) {
+  return std::ranges::any_of(options.settings, [name](const auto& setting) { return setting.first == name; });
+}
+
+bool HasCertificatesAlone(const ClusterOptions& options) {
+  return HasSetting(options, "security.authorities") && !HasSetting(options, "security.secret_file");
+}
+
+// It needs its workers' program, a way to verify users, and a port that no PostgreSQL of this machine holds on all addresses.
+bool CanHaveSqlGateway(const ClusterOptions& options) {
   if (!process::FindTuskProgram("tusk_sqlworker").ok()) return false;
-  if (!IsTaken(subnet, kSqlPort)) return true;
+  if (HasCertificatesAlone(options) && !HasSetting(options, "sql.authentication")) {
+    std::fprintf(stderr,
+                 "%s: with certificates alone SQL could not verify a user, so this cluster has no SQL gateway; set "
+                 "security.secret_file, or sql.authentication=scram-sha-256 and sql.users_file\n",
+                 std::string(kProgram).c_str());
+    return false;
+  }
+  if (!IsTaken(options.subnet, kSqlPort)) return true;
   std::fprintf(stderr, "%s: another program has port %d on all addresses, so this cluster has no SQL gateway\n",
                std::string(kProgram).c_str(), kSqlPort);
   return false;
@@ -130,13 +145,11 @@ bool CanHaveSqlGateway(const std::string& subnet) {
 // A cluster has a console if its program was built. Jupyter has the same usual port.
 void ChooseConsole(ClusterOptions* options) {
   if (!process::FindTuskProgram("tusk_console").ok()) return;
-  const auto is_set = [options](std::string_view name) {
-    return std::ranges::any_of(options->settings, [name](const auto& setting) { return setting.first == name; });
-  };
   // The console acts with its users' tokens, and a cluster with certificates alone has none.
-  if (is_set("security.authorities") && !is_set("security.secret_file")) return;
+  if (HasCertificatesAlone(*options)) return;
   options->console_port = FreePort(options->subnet, console::kConsolePort);
-  if (!is_set(console::kConsoleDefaultUser.name) && net::CheckUserName(LoginName()).ok()) options->console_user = LoginName();
+  if (!HasSetting(*options, console::kConsoleDefaultUser.name) && net::CheckUserName(LoginName()).ok())
+    options->console_user = LoginName();
 }
 
 // Returns where the first tablet server takes HBase's Thrift calls, if anywhere. Their usual port is also that of Prometheus.
@@ -194,7 +207,7 @@ int Start(const Flags& flags) {
     if (!program.ok())
       return cli::Fail(kProgram, FailedPrecondition(std::string("--") + name + ": " + program.status().message()));
   }
-  options->sql = CanHaveSqlGateway(flags.subnet);
+  options->sql = CanHaveSqlGateway(*options);
   const auto is_console_address = [](const auto& setting) { return setting.first == console::kConsoleAddress.name; };
   // With an address of the user's choice, the user starts the console.
   if (!flags.no_console && std::ranges::none_of(options->settings, is_console_address)) ChooseConsole(&*options);
