@@ -13,9 +13,9 @@
 
 namespace tusk::net {
 
-inline constexpr std::string_view kTrustedAccountsName = "security.trusted_accounts";
-inline constexpr std::string_view kTrustedNetworksName = "security.trusted_networks";
-inline constexpr std::string_view kHostNamesName = "security.host_names";
+inline constexpr std::string_view kTrustedAccountsName = "access.trusted_accounts";
+inline constexpr std::string_view kTrustedNetworksName = "access.trusted_networks";
+inline constexpr std::string_view kHostNamesName = "access.host_names";
 
 // Addresses are IPv4, in the host's byte order.
 inline constexpr uint32_t kLoopbackAddress = 0x7f000001;

@@ -20,15 +20,15 @@ inline constexpr Setting<std::string> kCertificateKey{"security.certificate_key"
 inline constexpr Setting<std::string> kAuthorities{
     "security.authorities", "", "PEM file with the certificate of the cluster's own authority, which signs all others."};
 inline constexpr Setting<std::string> kTrustedAccounts{
-    "security.trusted_accounts", "",
+    "access.trusted_accounts", "",
     "Local accounts, and groups as `@tusk`, with commas between them, that ports without authentication serve besides the "
     "daemon's own account and root. They can act as any user."};
 inline constexpr Setting<std::string> kTrustedNetworks{
-    "security.trusted_networks", "",
+    "access.trusted_networks", "",
     "IPv4 networks such as `10.0.0.0/24`, or addresses, with commas between them, from which ports without authentication serve "
     "everybody. Such a port listens outside loopback only if this is set."};
 inline constexpr Setting<std::string> kHostNames{
-    "security.host_names", "",
+    "access.host_names", "",
     "Further DNS names, with commas between them, by which browsers may reach the pages of every daemon."};
 
 inline constexpr const SettingInfo* kSecuritySettings[] = {&kSecretFile,  &kTokenFile,       &kCertificate,     &kCertificateKey,

@@ -17,20 +17,20 @@ services:
   node1:
     <<: *node
     hostname: node1
-    environment: {NODES: *nodes, NODE_ADDRESS: 172.29.70.11, TUSK_SECURITY_TRUSTED_NETWORKS: *subnet}
+    environment: {NODES: *nodes, NODE_ADDRESS: 172.29.70.11, TUSK_ACCESS_TRUSTED_NETWORKS: *subnet}
     networks: {default: {ipv4_address: 172.29.70.11}}
     volumes: ["node1:/var/lib/tusk"]
     ports: ["127.0.0.1:5432:5432", "127.0.0.1:8888:8888"]
   node2:
     <<: *node
     hostname: node2
-    environment: {NODES: *nodes, NODE_ADDRESS: 172.29.70.12, TUSK_SECURITY_TRUSTED_NETWORKS: *subnet}
+    environment: {NODES: *nodes, NODE_ADDRESS: 172.29.70.12, TUSK_ACCESS_TRUSTED_NETWORKS: *subnet}
     networks: {default: {ipv4_address: 172.29.70.12}}
     volumes: ["node2:/var/lib/tusk"]
   node3:
     <<: *node
     hostname: node3
-    environment: {NODES: *nodes, NODE_ADDRESS: 172.29.70.13, TUSK_SECURITY_TRUSTED_NETWORKS: *subnet}
+    environment: {NODES: *nodes, NODE_ADDRESS: 172.29.70.13, TUSK_ACCESS_TRUSTED_NETWORKS: *subnet}
     networks: {default: {ipv4_address: 172.29.70.13}}
     volumes: ["node3:/var/lib/tusk"]
 

@@ -19,7 +19,7 @@ WORKER_HOSTS = ["w1", "w2", "w3"]
 MASTER_ROLES = ["namenode", "jobtracker"]
 PORTS = {"namenode": 8020, "jobtracker": 8021}
 PAGES = {"namenode": 9870, "jobtracker": 50030, "datanode": 9864, "tasktracker": 50060, "sqlgateway": 5480, "ingest": 9061}
-TRUST_THE_NETWORK = {"TUSK_SECURITY_TRUSTED_NETWORKS": NETWORK}
+TRUST_THE_NETWORK = {"TUSK_ACCESS_TRUSTED_NETWORKS": NETWORK}
 SQL_USERS = ["root", "ann", "bob"]
 SETTINGS = """
 [dfs]

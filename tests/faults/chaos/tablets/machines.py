@@ -57,7 +57,7 @@ class Machines:
             "dfs.datanode_host": host.address, "dfs.node_name": name, "coordination.address": f"{host.address}:2888",
             "coordination.members": on_all(2888), "coordination.service": on_all(2888), "coordination.dir": disk / "coordinator",
             # Otherwise a process of another machine could hold a file of this disk open.
-            "dfs.local_reads": "false", "security.trusted_networks": hosts.NETWORK,
+            "dfs.local_reads": "false", "access.trusted_networks": hosts.NETWORK,
             "tablets.address": f"{host.address}:8086", "tablets.http_address": f"{host.address}:16030"}
         # The disks are mounted in this process's namespace, so only the host's network is entered.
         command = ["nsenter", f"--net=/proc/{host.keeper.pid}/ns/net", BIN / "tusk", role, *set_flags(settings)]

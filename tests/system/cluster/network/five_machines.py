@@ -23,7 +23,7 @@ class FiveMachines:
         self.file.write_text(
             '[dfs]\nnamenode_address = "master:8020"\nnamenode_http_address = "master:9870"\n'
             '[mapreduce]\njobtracker_address = "master:8021"\njobtracker_http_address = "master:50030"\n'
-            f'[security]\ntrusted_networks = "{NETWORK}"\n'
+            f'[access]\ntrusted_networks = "{NETWORK}"\n'
         )
         self.daemons: dict[str, Daemon] = {}
         self.start("master", "namenode", "dfs.namenode_dir")

@@ -31,7 +31,7 @@ tasktracker_dead_after = "15s"
 sort_bytes = "32m"
 [sql]
 address = "master:5432"
-[security]
+[access]
 trusted_networks = "{hosts.NETWORK}"
 """
 

@@ -15,7 +15,7 @@ from waiting import poll
 Server = tuple[str, int] | str
 # A connection is "explained" if it is refused with the name of the setting that would admit it, and "unheard" while nobody accepts it.
 SERVED, EXPLAINED, CLOSED, UNHEARD = "served", "explained", "closed", "unheard"
-REMEDY = b"security.trusted_"
+REMEDY = b"access.trusted_"
 TCP_LISTEN, UNIX_ACCEPTS = "0A", 0x10000
 
 

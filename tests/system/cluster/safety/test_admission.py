@@ -28,7 +28,7 @@ BROWSER = {"Accept-Language": "en"}
 
 @pytest.fixture(scope="module")
 def cluster():
-    names = {"security.host_names": "all.example.org, *.pages.example.org", "dfs.http_names": "files.example.org",
+    names = {"access.host_names": "all.example.org, *.pages.example.org", "dfs.http_names": "files.example.org",
              "console.host_names": "console.example.org", "s3gateway.domains": "s3.example.org"}
     with LocalCluster("--s3", "--tablets", *set_flags(names), nodes=1) as started:
         yield started
@@ -128,7 +128,7 @@ def test_commands_of_another_account_say_at_once_how_it_can_be_admitted(cluster)
                         ["psql", "-h", host, "-p", str(port), "-U", "root", "-c", "SELECT 1", "tusk"]):
             # Tusk's clients would try for a minute if they took the refusal for an outage.
             done = subprocess.run(command, user="nobody", cwd=home, env={"PATH": os.defpath}, capture_output=True, text=True, timeout=30, check=False)
-            assert done.returncode != 0 and "account nobody" in done.stderr and "security.trusted_accounts" in done.stderr, done
+            assert done.returncode != 0 and "account nobody" in done.stderr and "access.trusted_accounts" in done.stderr, done
 
 
 @needs_root
@@ -145,7 +145,7 @@ def test_other_libraries_show_the_refusal_as_an_error_of_their_protocol(cluster)
     for kind, call in calls.items():
         # The owner comes first, because the other account may be unable to read the modules that a call imports.
         call()
-        with as_account("nobody"), pytest.raises(Exception, match="account nobody.*security.trusted_accounts") as refused:
+        with as_account("nobody"), pytest.raises(Exception, match="account nobody.*access.trusted_accounts") as refused:
             call()
         assert kind in refused.exconly()
 
@@ -171,8 +171,8 @@ def test_a_collector_takes_syslog_only_from_trusted_networks(programs, tmp_path)
     tusk = [programs / "tusk", "--set", f"dfs.namenode_address={OWN_ADDRESS}:8020"]
     with two_machines() as other_machine, contextlib.ExitStack() as stack:
         unasked = subprocess.run([*tusk, "collect", "collect.toml"], cwd=tmp_path, capture_output=True, text=True, timeout=60, check=False)
-        assert unasked.returncode != 0 and "security.trusted_networks" in unasked.stderr
-        command = [*tusk, "--set", f"security.trusted_networks={OTHER_ADDRESSES[1]}", "collect", "collect.toml"]
+        assert unasked.returncode != 0 and "access.trusted_networks" in unasked.stderr
+        command = [*tusk, "--set", f"access.trusted_networks={OTHER_ADDRESSES[1]}", "collect", "collect.toml"]
         stack.callback(stack.enter_context(subprocess.Popen(command, cwd=tmp_path)).kill)
         wait_until(lambda: ":158A " in Path("/proc/thread-self/net/udp").read_text(), "it listens")
         with in_network(other_machine):

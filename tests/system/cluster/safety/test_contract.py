@@ -123,7 +123,7 @@ class Contract(unittest.TestCase):
         self.for_each(self.services, lambda service: service.remove(), lambda service: wait_until(lambda: service.space() < before[service], "free space", 60, interval=1))
 
 
-ACCOUNTS, NETWORKS = "security.trusted_accounts", "security.trusted_networks"
+ACCOUNTS, NETWORKS = "access.trusted_accounts", "access.trusted_networks"
 OPTIONAL_PORTS = {"hdfs.datanode_ipc_port": "9867", "metastore.port": "9083", "hbase.port": "16020"}
 needs_root = pytest.mark.skipif(os.geteuid() != 0, reason="only root can be other accounts, and make networks")
 
