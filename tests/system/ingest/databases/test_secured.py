@@ -58,11 +58,10 @@ class Secured(unittest.TestCase):
         self.source.query("CREATE PUBLICATION pub FOR TABLE items")
         create = f"CREATE SUBSCRIPTION sub CONNECTION '{self.source.connection}' PUBLICATION pub WITH (schema = 'followed')"
         self.assertIn("must be superuser", self.error("ann", create))
-        self.cluster.sql(ADMIN, create)
+        self.cluster.sql(ADMIN, "CREATE SCHEMA followed", "ALTER DEFAULT PRIVILEGES IN SCHEMA followed GRANT SELECT ON TABLES TO ann", create)
         self.addCleanup(self.cluster.sql, ADMIN, "DROP SUBSCRIPTION sub")
         wait_until(lambda: self.cluster.psql("ann", "SELECT count(*) FROM followed.items").stdout == "2\n", "the copy")
         self.assertRegex(self.error("ann", "DELETE FROM followed.items"), DENIED)
-        self.cluster.sql(ADMIN, "REVOKE SELECT ON followed.items FROM PUBLIC", "GRANT SELECT ON followed.items TO ann")
         for change in ("UPDATE items SET v = 'changed'", "TRUNCATE items; INSERT INTO items VALUES (1, 'a'), (2, 'b')"):
             self.source.query(change)
             expected = self.source.query("TABLE items ORDER BY id")

@@ -196,9 +196,9 @@ def test_other_statements_cannot_damage_a_model(session):
 @pytest.mark.ci
 def test_privileges(session):
     with Session(session.cluster, "ann") as ann, Session(session.cluster, "bob") as bob:
-        ann.run("CREATE TABLE secret AS SELECT x, x AS label FROM generate_series(1, 9) AS x; REVOKE ALL ON secret FROM PUBLIC")
+        ann.run("CREATE TABLE secret AS SELECT x, x AS label FROM generate_series(1, 9) AS x")
         line(ann, name="anns")
-        ann.run("REVOKE ALL ON anns FROM PUBLIC; CREATE VIEW shown AS SELECT predicted_label FROM ML.PREDICT(MODEL anns, (SELECT 10 AS x))")
+        ann.run("CREATE VIEW shown AS SELECT predicted_label FROM ML.PREDICT(MODEL anns, (SELECT 10 AS x)); GRANT SELECT ON shown TO bob")
         listed = "SELECT count(*) FROM pg_models WHERE modelname = 'anns'"
         bob.refuses(f"CREATE MODEL bobs {LINEAR} AS TABLE secret", "42501", "permission denied")
         bob.refuses("SELECT * FROM ML.WEIGHTS(MODEL anns)", "42501", "permission denied")
