@@ -47,7 +47,7 @@ Status CheckUserCannotMove(dfs::FileSystem& files, const std::string& user, cons
     if (!may_move) continue;
     return Refuse(sqlstate::kNoPermission,
                   user + " cannot change " + path + " as a grantee while " + user + " can rename what is in " + folder,
-                  "Move the table to a directory of its owner, or make that directory sticky with tusk dfs -chmod +t.");
+                  "The table's owner can move it out of that directory, or give you write access with tusk dfs -setfacl.");
   }
   return OkStatus();
 }

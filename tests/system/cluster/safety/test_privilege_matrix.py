@@ -262,6 +262,11 @@ def test_a_path_that_the_grantee_controls_lends_nothing(servers):
     servers.run("bob", f"CREATE TABLE {schema}_link () WITH (location = 'dfs:///user/bob/{schema}')")
     with pytest.raises(psycopg.errors.InsufficientPrivilege, match="symlink"):
         servers.run("bob", f"INSERT INTO {schema}_link VALUES ('linked', 9)")
+    # The owner of a schema could replace the table with a symlink while the statement runs.
+    servers.run("bob", f"CREATE SCHEMA {schema}_of_bob", f"GRANT ALL ON SCHEMA {schema}_of_bob TO ann")
+    servers.run("ann", f"CREATE TABLE {schema}_of_bob.t (a int)", f"GRANT INSERT ON {schema}_of_bob.t TO bob")
+    with pytest.raises(psycopg.errors.InsufficientPrivilege, match="can rename"):
+        servers.run("bob", f"INSERT INTO {schema}_of_bob.t VALUES (1)")
 
 
 @pytest.mark.ci

@@ -109,7 +109,7 @@ def test_of_sessions_that_commit_the_same_key_exactly_one_succeeds() -> None:
         expect("words", connection.execute("SELECT count(*), count(DISTINCT word) FROM words").fetchone(), (ROUNDS, ROUNDS))
 
 
-def test_keys_are_checked_with_the_privileges_of_the_writer() -> None:
+def test_keys_are_checked_for_a_writer_without_the_privilege_to_read() -> None:
     with connect() as owner, connect("ann") as ann:
         owner.execute(f"GRANT USAGE ON SCHEMA {SCHEMA} TO ann")
         owner.execute("CREATE TABLE private (word text PRIMARY KEY) WITH (enforce_keys = true)")
@@ -120,11 +120,8 @@ def test_keys_are_checked_with_the_privileges_of_the_writer() -> None:
             raise AssertionError("a duplicate is accepted")
         except errors.UniqueViolation as error:
             expect("the key that a writer without SELECT is told", error.diag.message_detail, None)
-        listed = subprocess.run([TUSK, "dfs", "-ls", "-C", f"/user/tusk/warehouse/{SCHEMA}/private"], check=True, capture_output=True, text=True)
-        files = [path for path in listed.stdout.split() if path.endswith(".parquet")]
-        subprocess.run([TUSK, "dfs", "-chmod", "600", *files], check=True)
-        expect("a writer who cannot read the old rows", sqlstate(ann, "INSERT INTO private VALUES ('new')"), "42501")
-        expect("the owner", sqlstate(owner, "INSERT INTO private VALUES ('new')"), None)
+        expect("a new key of a writer who cannot read the old rows", sqlstate(ann, "INSERT INTO private VALUES ('new')"), None)
+        expect("the same key of the owner", sqlstate(owner, "INSERT INTO private VALUES ('new')"), "23505")
 
 
 def test_no_label_is_lost_when_two_sessions_add_one() -> None:

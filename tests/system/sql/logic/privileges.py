@@ -145,7 +145,7 @@ class Round:
         create = f"CREATE VIEW {name} AS SELECT 1" if kind == "table" else f"CREATE {kind} {name}"
         calls = ", ".join(f"has_{kind}_privilege('{other}', '{name}', '{privilege}')" for other in (*USERS, "public") for privilege in PRIVILEGES[kind])
         self.compare(user, self.chance.choice([sql] * 5 + [f"BEGIN; {sql}; ROLLBACK"]))
-        if self.compare(role, create):
+        if (kind == "schema" or self.may(role, "USAGE")) and self.compare(role, create):
             self.compare(USER, f"SELECT {calls}")
             self.compare(USER, create.replace("CREATE", "DROP").removesuffix(" AS SELECT 1"))
         self.compare(self.anybody(), "SELECT pg_get_userbyid(defaclrole), defaclnamespace = 0, defaclobjtype, unnest(defaclacl)::text FROM pg_default_acl "
@@ -163,7 +163,10 @@ class Round:
         elif roll < 0.3:
             self.change_privileges()
         elif roll < 0.72:
-            if self.compare(user, self.fill(self.chance.choice(ON_ROWS), table)):
+            # The owner of a schema cannot change the rows of another user's table in it.
+            only_reads = user == self.owner != self.tables[table]
+            templates = [one for one in ON_ROWS if not only_reads or one.startswith(("SELECT", "COPY {t} TO", "CREATE"))]
+            if self.compare(user, self.fill(self.chance.choice(templates), table)):
                 # The owner must still read all rows, and a forbidden column is only noticed in a table that has one.
                 self.compare(self.tables[table], self.fill("INSERT INTO {t} VALUES (0, 0) ON CONFLICT DO NOTHING; SELECT * FROM {t}", table))
         elif roll < 0.8:
