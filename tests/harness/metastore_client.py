@@ -9,7 +9,11 @@ from typing import Any
 from pymetastore.hive_metastore import ThriftHiveMetastore, ttypes
 from thrift.protocol.TBinaryProtocol import TBinaryProtocolAccelerated
 from thrift.transport.TSocket import TSocket
-from thrift.transport.TTransport import TBufferedTransport, TSaslClientTransport, TTransportException
+from thrift.transport.TTransport import (
+    TBufferedTransport,
+    TSaslClientTransport,
+    TTransportException,
+)
 
 PORT = 9083
 
