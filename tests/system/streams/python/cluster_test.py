@@ -219,14 +219,16 @@ count_by_tens(lines("/idle/history").assign_timestamps_and_watermarks(times).uni
         body = WINDOWS + '''
 def followed(name): return env.from_source(FileSource.for_record_stream_format(StreamFormat.text_line_format(), f"/again/{name}").follow().build(), times, name)
 count_by_tens(followed("left").union(followed("right")), "/again/out")'''
-        put("/again/left/a", b"1\n")
+        put("/again/left/a", b"1\n50\n")
         cluster.tusk("dfs", "-mkdir", "/again/right")
-        run("--detached", "--parallelism", "2", program("again", body))
+        run("--detached", "--parallelism", "1", program("again", body))
         self.addCleanup(cluster.run, "tusk", "stream", "cancel", "again")
-        steps = [("right/a", "2\n95\n"), ("left/a", "12\n25\n"), ("right/b", "96\n"), ("left/a", "38\n99\n"), ("left/b", "91\n")]
-        count = 1
-        for path, data in steps:
-            append_and_wait("again", f"/again/{path}", data, count := count + data.count("\n"))
+        append_and_wait("again", "/again/right/a", "20\n", 3)
+        # This file is behind the watermark that its source has already had.
+        slow = self.enterContext(open_file("/again/left/slow"))
+        slow.stdin.write(b"21\n")
+        wait_until(lambda: figure("again", "records") == 4, "the slow file's record")
+        append_and_wait("again", "/again/right/a", "45\n", 5)
         for batch in range(1, figure("again", "batch") + 1):
             self.assertIn("output and state are the same", cluster.tusk("stream", "replay", "again", str(batch)))
 
