@@ -50,7 +50,8 @@ class Children {
 };
 
 template <class Listing, class VisitEntry>
-Status WalkListing(FileSystem& fs, const std::string& directory, const VisitEntry& visit, const Visit& leave) {
+Status WalkListing(FileSystem& fs, const std::string& directory, const VisitEntry& visit, const Visit& leave,
+                   const ListingFailed& failed) {
   struct Open {
     FileStatus directory;
     Children<Listing> children;
@@ -60,8 +61,11 @@ Status WalkListing(FileSystem& fs, const std::string& directory, const VisitEntr
   while (true) {
     auto child = open.back().children.Next();
     const bool gone = !child.ok() && child.status().code() == Code::kNotFound && open.size() > 1;
-    if (!child.ok() && !gone) return std::move(child).status();
-    if (!gone && *child != nullptr) {
+    if (!child.ok() && !gone) {
+      if (!failed) return std::move(child).status();
+      TUSK_TRY(failed(open.size() > 1 ? open.back().directory.path : directory, child.status()));
+    }
+    if (child.ok() && *child != nullptr) {
       TUSK_TRY(visit(**child));
       const FileStatus& status = Listing::StatusOf(**child);
       if (status.is_directory) open.push_back({status, Children<Listing>(fs, status.path)});
@@ -70,7 +74,7 @@ Status WalkListing(FileSystem& fs, const std::string& directory, const VisitEntr
     const FileStatus left = std::move(open.back().directory);
     open.pop_back();
     if (open.empty()) return OkStatus();
-    if (leave && !gone) TUSK_TRY(leave(left));
+    if (leave && child.ok()) TUSK_TRY(leave(left));
   }
 }
 
@@ -85,12 +89,13 @@ Status ForEachChild(FileSystem& fs, const std::string& directory, const Visit& v
   }
 }
 
-Status WalkTree(FileSystem& fs, const std::string& directory, const Visit& visit, const Visit& leave) {
-  return WalkListing<PlainListing>(fs, directory, visit, leave);
+Status WalkTree(FileSystem& fs, const std::string& directory, const Visit& visit, const Visit& leave,
+                const ListingFailed& failed) {
+  return WalkListing<PlainListing>(fs, directory, visit, leave, failed);
 }
 
 Status WalkLocated(FileSystem& fs, const std::string& directory, const std::function<Status(const LocatedFile&)>& visit) {
-  return WalkListing<LocatedListing>(fs, directory, visit, nullptr);
+  return WalkListing<LocatedListing>(fs, directory, visit, nullptr, nullptr);
 }
 
 }  // namespace tusk::dfs::shell

@@ -8,8 +8,8 @@
 #include "common/cli/exit_code.h"
 #include "common/storage/crc32c.h"
 #include "dfs/protocol/path.h"
+#include "dfs/shell/each_file.h"
 #include "dfs/shell/local_file.h"
-#include "dfs/shell/tree.h"
 #include "dfs/shell/verb.h"
 
 namespace tusk::dfs::shell {
@@ -107,7 +107,7 @@ void RunChecksum(Shell& shell, const Arguments& arguments) {
     };
     if (top.is_directory && !arguments.Has("R")) {
       shell.Fail(top.path, Status(Code::kIsADirectory, top.path), "use -R for every file below");
-    } else if (Status status = top.is_directory ? WalkTree(shell.fs(), top.path, check) : check(top); !status.ok()) {
+    } else if (Status status = top.is_directory ? WalkPastFailures(shell, top.path, check) : check(top); !status.ok()) {
       shell.Fail(top.path, status);
     }
   }

@@ -1,7 +1,7 @@
 // -find: what lies below directories and fits an expression. Symlinks are found and not followed, as find(1) has it.
 #include "common/base/clock.h"
+#include "dfs/shell/each_file.h"
 #include "dfs/shell/find_expression.h"
-#include "dfs/shell/tree.h"
 #include "dfs/shell/verb.h"
 
 namespace tusk::dfs::shell {
@@ -27,7 +27,7 @@ void RunFind(Shell& shell, const Arguments& arguments) {
   for (const FileStatus& top :
        shell.Expand(std::vector(words.begin(), words.begin() + static_cast<ptrdiff_t>(count)), Links::kThemselves)) {
     Status status = visit(top);
-    if (status.ok() && top.is_directory) status = WalkTree(shell.fs(), top.path, visit);
+    if (status.ok() && top.is_directory) status = WalkPastFailures(shell, top.path, visit);
     if (!status.ok()) shell.Fail(top.path, status);
   }
 }

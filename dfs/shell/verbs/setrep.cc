@@ -4,7 +4,7 @@
 #include <thread>
 
 #include "common/base/try.h"
-#include "dfs/shell/tree.h"
+#include "dfs/shell/each_file.h"
 #include "dfs/shell/verb.h"
 
 namespace tusk::dfs::shell {
@@ -51,7 +51,7 @@ void RunSetrep(Shell& shell, const Arguments& arguments) {
       return shell.Going();
     };
     for (const FileStatus& top : tops) {
-      const Status status = top.is_directory ? WalkTree(shell.fs(), top.path, visit) : visit(top);
+      const Status status = top.is_directory ? WalkPastFailures(shell, top.path, visit) : visit(top);
       if (!status.ok()) shell.Fail(top.path, status);
     }
   };

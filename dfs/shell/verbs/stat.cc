@@ -1,6 +1,6 @@
 // -stat: what is known of a file, in a format of choice.
+#include "dfs/shell/each_file.h"
 #include "dfs/shell/format.h"
-#include "dfs/shell/tree.h"
 #include "dfs/shell/verb.h"
 
 namespace tusk::dfs::shell {
@@ -30,7 +30,7 @@ void RunStat(Shell& shell, const Arguments& arguments) {
   };
   for (const FileStatus& file : shell.Expand(paths, Links::kThemselves)) {
     Status status = show(file);
-    if (status.ok() && file.is_directory && arguments.Has("R")) status = WalkTree(shell.fs(), file.path, show);
+    if (status.ok() && file.is_directory && arguments.Has("R")) status = WalkPastFailures(shell, file.path, show);
     if (!status.ok()) shell.Fail(file.path, status);
   }
 }

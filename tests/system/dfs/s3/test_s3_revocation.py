@@ -128,6 +128,29 @@ def test_a_writer_who_has_lost_the_right_stores_no_part_and_the_owner_ends_the_u
     assert cluster.tusk("dfs", "-du", "-s", f"/buckets/{bucket}").split()[0] == "0"
 
 
+@pytest.mark.parametrize(("change", "code"), [("-R -m user:bob:r-x,default:user:bob:r-x", 1), ("-x user:bob,default:user:bob", 0)])
+def test_sharing_is_taken_back_while_an_upload_is_open(cluster, ann, bob, bucket, change, code):
+    ann.put_object(Bucket=bucket, Key="d/report", Body=b"ann")
+    upload = {"Bucket": bucket, "Key": "d/report", "UploadId": bob.create_multipart_upload(Bucket=bucket, Key="d/report")["UploadId"]}
+    parts = [{"PartNumber": 1, "ETag": bob.upload_part(**upload, PartNumber=1, Body=b"bob")["ETag"]}]
+    cluster.expect("tusk", "dfs", "-setfacl", *change.split(), f"/buckets/{bucket}", user="ann", code=code)
+    with refused("AccessDenied"):
+        bob.complete_multipart_upload(**upload, MultipartUpload={"Parts": parts})
+    with refused("AccessDenied"):
+        bob.delete_object(Bucket=bucket, Key="d/report")
+    assert read_object(ann, bucket, "d/report") == b"ann"
+
+
+def test_what_a_user_has_made_stays_his_until_he_loses_the_bucket(cluster, bob, bucket):
+    bob.put_object(Bucket=bucket, Key="his/a")
+    cluster.expect("tusk", "dfs", "-setfacl", "-R", "-m", "user:bob:r-x,default:user:bob:r-x", f"/buckets/{bucket}", user="ann", code=1)
+    bob.put_object(Bucket=bucket, Key="his/b")
+    cluster.tusk("dfs", "-setfacl", "-x", "user:bob,default:user:bob", f"/buckets/{bucket}", user="ann")
+    for call in bob.put_object, bob.get_object:
+        with refused("AccessDenied"):
+            call(Bucket=bucket, Key="his/a")
+
+
 def test_the_uploads_of_others_go_with_the_bucket(ann, bob, bucket):
     bob.upload_part(Bucket=bucket, Key="key", UploadId=bob.create_multipart_upload(Bucket=bucket, Key="key")["UploadId"], PartNumber=1, Body=b"1")
     ann.delete_bucket(Bucket=bucket)
