@@ -138,7 +138,7 @@ void HttpServer::Stream(std::string method, std::string path_prefix, StreamHandl
 void HttpServer::AddHostNames(const std::string& names, std::string setting) {
   CHECK(!impl_->started) << "names are added before Start";
   impl_->shared.names.Add(names);
-  impl_->shared.names_setting = std::move(setting);
+  impl_->shared.names_setting += " or " + std::move(setting);
 }
 
 void HttpServer::FormatRefusals(std::string path_prefix, std::function<Response(const Request&, const Status&)> format) {

@@ -40,6 +40,12 @@ bool FromBrowser(const Request& request) {
   return std::any_of(kSigns.begin(), kSigns.end(), [&](const char* sign) { return request.headers.contains(sign); });
 }
 
+// These names always mean the browser's own machine (RFC 6761, section 6.3).
+bool IsLocalhostName(std::string_view host) {
+  if (host.ends_with('.')) host.remove_suffix(1);
+  return host == "localhost" || host.ends_with(".localhost");
+}
+
 }  // namespace
 
 std::string NamesOfThisMachine() {
@@ -66,7 +72,7 @@ bool OwnNames::Reached(const Request& request) const {
   const std::string host = text::ToLower(HostNameOf(request));
   boost::system::error_code no_address;
   static_cast<void>(boost::asio::ip::make_address(host, no_address));
-  if (!no_address || host.find('.') == host.npos) return true;
+  if (!no_address || host.find('.') == host.npos || IsLocalhostName(host)) return true;
   return std::ranges::any_of(
       names_, [&](std::string_view name) { return name.starts_with("*.") ? host.ends_with(name.substr(1)) : host == name; });
 }

@@ -56,7 +56,7 @@ def test_each_page_refuses_a_browser_that_uses_an_unknown_name(cluster):
         for path in "/", "/status.json", "/log.json", "/metrics":
             status, text = ask(server, path, BROWSER | {"Host": f"evil.example:{server[1]}"})
             assert (status, "evil.example is no known name" in text) == (403, True), (server, path)
-        for name in server[0], "localhost", "all.example.org", "a.pages.example.org":
+        for name in server[0], "localhost", "localhost.", "foo.localhost", "all.example.org", "a.pages.example.org":
             assert ask(server, "/healthz", BROWSER | {"Host": name})[0] == 200, (server, name)
         assert ask(server, "/healthz", {"Host": "evil.example"})[0] == 200, "a program may use any name"
 
@@ -68,7 +68,7 @@ def test_each_page_refuses_a_browser_that_uses_an_unknown_name(cluster):
 def test_the_names_of_one_server_hold_only_there(cluster, setting, path, name, refusal):
     assert ask(server_of(cluster, setting), path, BROWSER | {"Host": name})[0] == 200
     status, text = ask(server_of(cluster, setting), path, BROWSER | {"Host": "evil.example"})
-    assert status == 403 and refusal in text
+    assert status == 403 and refusal in text and "access.host_names" in text
     assert ask(server_of(cluster, "sql.http_address"), "/healthz", BROWSER | {"Host": name})[0] == 403
 
 

@@ -50,6 +50,14 @@ TEST(OwnNames, NoStrangerCanHaveAnAddressOrANameWithoutADotLeadHere) {
   for (const char* host : {"10.0.0.1:9870", "[::1]:9870", "localhost:9870", "namenode"}) EXPECT_TRUE(Reached(host)) << host;
 }
 
+// RFC 6761, section 6.3.
+TEST(OwnNames, LocalhostAndTheNamesBelowItAreThisMachine) {
+  for (const char* host : {"localhost.", "localhost.:9870", "foo.localhost:9870", "a.b.LocalHost."})
+    EXPECT_TRUE(Reached(host)) << host;
+  for (const char* host : {"localhost.example.com", "foo.notlocalhost", "notlocalhost.", "localhost..", "."})
+    EXPECT_FALSE(Reached(host)) << host;
+}
+
 TEST(OwnNames, OtherNamesMustBeKnownWhereABrowserUsesThem) {
   EXPECT_TRUE(Reached("files.example.com:9870"));
   EXPECT_TRUE(Reached("Files.Example.com"));
