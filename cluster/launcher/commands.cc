@@ -17,6 +17,7 @@
 
 #include "cluster/console/protocol/settings.h"
 #include "cluster/launcher/control_client.h"
+#include "cluster/launcher/earlier_settings.h"
 #include "cluster/launcher/layout.h"
 #include "cluster/launcher/master_changes.h"
 #include "cluster/launcher/monitoring.h"
@@ -190,10 +191,28 @@ Result<Layout> PlanWithMonitoring(const ClusterOptions& options, const std::opti
   return layout;
 }
 
+// It reads the file again, because a command that fails may or may not have written it.
+void ReportLostSettings(const std::string& directory, const StoredSettings& earlier, const std::vector<std::string>& asked_for) {
+  const auto now = ReadStoredSettings(directory);
+  const StoredSettings lost = LostSettings(earlier, now.ok() ? *now : StoredSettings(), asked_for);
+  if (lost.empty()) return;
+  std::fprintf(stderr, "%s: tusk.toml was written anew, without these settings; to keep one, start the cluster with its flag:\n",
+               std::string(kProgram).c_str());
+  for (const auto& [name, value] : lost) std::fprintf(stderr, "  --set %s=%s\n", name.c_str(), value.c_str());
+}
+
 // The supervisor is a grandchild in a session of its own; it tells through a pipe when the cluster is ready, or why it is not.
 int Start(const Flags& flags) {
   auto options = ToOptions(flags);
   if (!options.ok()) return cli::Fail(kProgram, options.status());
+  const auto earlier = ReadStoredSettings(flags.directory);
+  if (!earlier.ok()) return cli::Fail(kProgram, earlier.status());
+  const auto kept = KeepAccess(*earlier, &*options);
+  if (!kept.ok()) return cli::Fail(kProgram, kept.status());
+  for (const auto& [name, value] : *kept)
+    std::fprintf(stderr, "%s: keeping %s=%s from tusk.toml\n", std::string(kProgram).c_str(), name.c_str(), value.c_str());
+  std::vector<std::string> given;
+  for (const auto& setting : options->settings) given.push_back(setting.first);
   std::error_code error;
   const std::string binary = std::filesystem::read_symlink("/proc/self/exe", error).string();
   if (error) return cli::Fail(kProgram, IoError("cannot find out which program this is: " + error.message()));
@@ -234,8 +253,12 @@ int Start(const Flags& flags) {
   storage::NarrowUmask(S_IWGRP | S_IWOTH);
   std::filesystem::create_directories(flags.directory, error);
   if (error) return cli::Fail(kProgram, IoError("cannot make the folder " + flags.directory + ": " + error.message()));
-  const auto plan_growth = [&](int masters) {
+  const auto plan_growth = [&](int masters) -> Result<Layout> {
     ClusterOptions grown = *options;
+    // The owner may have edited the file since the start.
+    std::erase_if(grown.settings, [](const auto& setting) { return setting.first.starts_with("access."); });
+    TUSK_ASSIGN(const StoredSettings stored, ReadStoredSettings(flags.directory));
+    TUSK_TRY(KeepAccess(stored, &grown).status());
     grown.masters = masters;
     if (grown.schedulers > 0) grown.schedulers = masters;
     return PlanWithMonitoring(grown, monitoring);
@@ -244,6 +267,7 @@ int Start(const Flags& flags) {
 
   if (flags.foreground) {
     const Status status = RunSupervisor(supervisor, *layout, [&](const Status& ready) {
+      ReportLostSettings(flags.directory, *earlier, given);
       if (ready.ok()) PrintStarted(flags, *layout, thrift_address);
       if (ready.code() == Code::kSafeMode) std::fprintf(stderr, "%s\n", ready.message().c_str());
     });
@@ -277,6 +301,7 @@ int Start(const Flags& flags) {
   char buffer[4096];
   for (ssize_t got; (got = ::read(pipe_fds[0], buffer, sizeof(buffer))) > 0;) answer.append(buffer, static_cast<size_t>(got));
   ::close(pipe_fds[0]);
+  ReportLostSettings(flags.directory, *earlier, given);
   if (answer != "ok") {
     return cli::Fail(kProgram, FailedPrecondition(answer.empty() ? "the supervisor ended while starting; see " + flags.directory +
                                                                        "/supervisor.log"
@@ -284,6 +309,14 @@ int Start(const Flags& flags) {
   }
   PrintStarted(flags, *layout, thrift_address);
   return cli::kExitOk;
+}
+
+int Grow(const Flags& flags) {
+  const auto earlier = ReadStoredSettings(flags.directory);
+  const Status grown = GrowMasters(flags.directory, flags.masters);
+  if (earlier.ok())
+    ReportLostSettings(flags.directory, *earlier, {"ha.namenode_address", "ha.jobtracker_address", "scheduler.address"});
+  return grown.ok() ? cli::kExitOk : cli::Fail(kProgram, grown);
 }
 
 void PrintProcesses(const std::vector<ProcessStatus>& processes, bool json) {
@@ -341,6 +374,7 @@ int Logs(const Flags& flags) {
     std::ranges::sort(files);
   }
   if (files.empty()) {
+    if (processes.status().code() == Code::kPermissionDenied) return cli::Fail(kProgram, processes.status());
     return cli::Fail(kProgram, NotFound("there are no logs of \"" + flags.name + "\" in " + flags.directory +
                                         "/logs; `tusk cluster status` lists the nodes"));
   }
@@ -452,9 +486,9 @@ int RunCluster(const std::vector<std::string>& arguments, const std::string& con
   if (restart->parsed()) return Ask(flags, Control::kRestart, "%s is running again\n");
   if (pause->parsed()) return Ask(flags, Control::kPause, "paused %s\n");
   if (resume->parsed()) return Ask(flags, Control::kResume, "resumed %s\n");
-  if (grow->parsed() || replace->parsed()) {
-    const Status changed =
-        grow->parsed() ? GrowMasters(flags.directory, flags.masters) : ReplaceMaster(flags.directory, flags.name);
+  if (grow->parsed()) return Grow(flags);
+  if (replace->parsed()) {
+    const Status changed = ReplaceMaster(flags.directory, flags.name);
     return changed.ok() ? cli::kExitOk : cli::Fail(kProgram, changed);
   }
   if (logs->parsed()) return Logs(flags);

@@ -24,6 +24,10 @@ Result<net::Socket> ConnectToSupervisor(const std::string& directory) {
   net::Socket socket(::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0));
   if (!socket.valid()) return FromErrno(errno, "cannot make a socket");
   if (::connect(socket.fd(), reinterpret_cast<sockaddr*>(&address), sizeof(address)) != 0) {
+    if (errno == EACCES || errno == EPERM) {
+      return Status(Code::kPermissionDenied, "this account has no permission to control the cluster in " + directory +
+                                                 "; run the command as the cluster's owner or as root");
+    }
     return Unavailable("no cluster is running in " + directory + "; `tusk cluster start --dir " + directory + "` starts one");
   }
   return socket;

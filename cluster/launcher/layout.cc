@@ -277,7 +277,9 @@ class LayoutBuilder {
     for (const auto& [name, value] : options_.settings) {
       const std::string in_ha = "ha" + name.substr(std::min(name.find('.'), name.size()));
       if (name == "dfs.namenode_address" || name == "mapreduce.jobtracker_address") values.erase(in_ha);
-      values[name == "dfs.nameservice" || name == "dfs.standby_reads" ? in_ha : name] = TomlValue(value);
+      // An account's ID is a text too.
+      const std::string written = name.starts_with("access.") ? Quote(value) : TomlValue(value);
+      values[name == "dfs.nameservice" || name == "dfs.standby_reads" ? in_ha : name] = written;
     }
 
     std::string text = "# Written by `tusk cluster start`; every process and command of this cluster reads it.\n";

@@ -177,6 +177,8 @@ class TableStates(unittest.TestCase):
 
         def restart_and_create(table, *flags):
             cluster.stop()
+            file = cluster.directory / "tusk.toml"
+            file.write_text(re.sub(r"\[security\][^\[]*", "", file.read_text()))
             cluster.flags = (*apache_hbase.PORT_FLAGS, *flags)
             cluster.start()
             cluster.tusk("tablets", "create", table, "f")
