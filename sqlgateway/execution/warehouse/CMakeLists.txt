@@ -33,6 +33,7 @@ if(TUSK_HAS_SQL)
       privileges/column_grants.cc
       privileges/initial_privileges.cc
       privileges/privilege_changes.cc
+      privileges/views_of_others.cc
       properties/delta_properties.cc
       properties/field_properties.cc
       properties/numeric_scales.cc

@@ -9,6 +9,7 @@
 #include <tuple>
 #include "common/base/nearest.h"
 #include "common/base/try.h"
+#include "sqlgateway/execution/warehouse/names/indexed_dependencies.h"
 #include "sqlgateway/execution/warehouse/names/search_path.h"
 #include "sqlgateway/execution/warehouse/properties/field_properties.h"
 #include "sqlgateway/execution/warehouse/sequences.h"
@@ -49,6 +50,11 @@ std::optional<catalog::Relation> AfterNameChanges(NameResolver& names, catalog::
       found = AfterNameChanges(names, catalog, changes.first(i), {change.schema, change.name}, &is_gone);
       if (!found && !is_gone) {
         auto stored = catalog.Find(change.schema, change.name);
+        if (stored.status().code() == Code::kPermissionDenied) {
+          // A view of another user that follows a rename stays that user's.
+          const SearchRights rights(names);
+          stored = catalog.Find(change.schema, change.name);
+        }
         names.NoteIfReadFailure(stored.status());
         if (stored.ok()) found = std::move(*stored);
       }
@@ -64,6 +70,14 @@ std::optional<catalog::Relation> AfterNameChanges(NameResolver& names, catalog::
     return found;
   }
   return std::nullopt;
+}
+
+// A transaction has the texts of the views that follow its renames, also of those that its user may not read.
+bool IsForbiddenView(catalog::Catalog& catalog, const catalog::Relation& relation, const std::string& user) {
+  constexpr uint8_t kReadAccess = 4;
+  return relation.Is(catalog::Definition::Kind::kView) && relation.owner != user &&
+         catalog.files().CheckAccess(catalog.FolderOf(relation.schema, relation.name), kReadAccess).code() ==
+             Code::kPermissionDenied;
 }
 
 bool HasLeftItsFolder(dfs::FileSystem& files, const catalog::Relation& table) {
@@ -92,7 +106,7 @@ Result<std::optional<catalog::Relation>> NameResolver::Find(const dialect::Name&
   for (const std::string& schema : schemas) {
     if (name.schema.empty() && hidden_ == dialect::Name{schema, name.name}) continue;
     bool dropped = false;
-    if (auto own = InTransaction(schema, name.name, &dropped)) return own;
+    if (auto own = InTransaction(schema, name.name, &dropped); own && !IsForbiddenView(catalog_, *own, caller_.user)) return own;
     if (dropped || transaction_.HasSchema(schema)) continue;
     auto found = catalog_.Find(schema, name.name);
     NoteIfReadFailure(found.status());
@@ -169,7 +183,15 @@ Result<catalog::Relation> NameResolver::Get(const dialect::Name& name) {
 }
 
 Result<catalog::Relation> NameResolver::GetTable(const dialect::Name& name) {
-  TUSK_ASSIGN(auto found, Find(name));
+  auto named = Find(name);
+  if (!named.ok()) {
+    // No privilege would make a view a table, so a holder of one is not told that another is missing.
+    auto view = FindEvenUnreadable(name);
+    if (view.ok() && *view && (*view)->Is(catalog::Definition::Kind::kView) &&
+        access_.Require(access_.Of(**view), caller_.user, catalog::AllPrivileges(catalog::ObjectType::kDefinition)).ok())
+      named = std::move(view);
+  }
+  TUSK_ASSIGN(auto found, std::move(named));
   if (!found && !name.schema.empty()) return NoRelation(name);
   TUSK_ASSIGN(auto relation, found ? std::move(*found) : Get(name));
   if (IsForeignTable(relation)) return RefuseForeignTable(relation, "this statement");
@@ -409,7 +431,7 @@ std::vector<catalog::Relation> NameResolver::All(std::string_view prefix) {
     bool dropped = false;
     auto own = InTransaction(name.first, name.second, &dropped);
     const TableChange* const table = own ? transaction_.Find(own->folder) : nullptr;
-    if (!own || (table != nullptr && table->base < 0)) continue;
+    if (!own || (table != nullptr && table->base < 0) || IsForbiddenView(catalog_, *own, caller_.user)) continue;
     std::erase_if(all, [&](const auto& other) { return other.schema == name.first && other.name == name.second; });
     all.push_back(std::move(*own));
   }

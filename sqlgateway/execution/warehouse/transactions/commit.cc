@@ -126,7 +126,8 @@ void DeleteUnnamed(Context& context, const Moves& moves, int64_t time_ms) {
     if (trashed.ok() && !trashed->empty() && DropsOneRelation(context.transaction, moves))
       RestoreNameInTrash(context.catalog.files(), *trashed, former_place, time_ms);
   }
-  for (const std::string& place : moves.replaced) (void)context.catalog.files().Delete(place, true, dfs::Trash::kSkip).ok();
+  for (const std::string& place : moves.replaced)
+    (void)moves.FilesOf(place, context.catalog.files()).Delete(place, true, dfs::Trash::kSkip).ok();
 }
 
 SqlError UnfinishedPrivileges(const Status& status) {
@@ -193,7 +194,7 @@ Status Commit(Context& context, const std::vector<dfs::RenameStep>& file_moves) 
     return planned;
   };
   const Result<tables::Committed> committed =
-      CommitWithRights(context, changes, plan, moves.steps.empty() && !step.changes_privileges());
+      CommitWithRights(context, changes, plan, moves.steps.empty() && !step.changes_privileges(), moves.of_gateway);
   context.names.ForgetMarks();
   // A NameNode whose disk is nearly full takes nothing but deletions, so nothing can conflict with this one.
   if (only_drops && committed.status().code() == Code::kSafeMode) {

@@ -13,7 +13,7 @@ namespace tusk::sql::warehouse {
 namespace {
 
 Status CannotShareStep(const std::string& what) {
-  return Refuse(sqlstate::kNotSupported, "a transaction that changes rows of another user's table cannot also " + what,
+  return Refuse(sqlstate::kNotSupported, "a transaction that changes another user's table or view cannot also " + what,
                 "Do that in a transaction of its own.");
 }
 
@@ -96,16 +96,16 @@ Status ConfineToUser(dfs::FileSystem& files, const std::string& user, dfs::Atomi
 }
 
 Result<tables::Committed> CommitWithRights(Context& context, std::vector<tables::Change>& changes, const tables::PlanStep& plan,
-                                           bool has_only_entries) {
+                                           bool has_only_entries, const std::set<std::string>& of_gateway) {
   catalog::Catalog& catalog = context.catalog;
-  if (context.transaction.lenders().empty())
+  if (context.transaction.lenders().empty() && of_gateway.empty())
     return tables::CommitWith(catalog.files(), changes, context.id, context.user, catalog.format(), plan);
   bool has_borrowed_change = false;
   for (tables::Change& change : changes) {
     change.files = catalog.FilesOfTable(change.folder);
     has_borrowed_change |= context.transaction.lenders().contains(change.folder);
   }
-  if (!has_borrowed_change) {
+  if (!has_borrowed_change && of_gateway.empty()) {
     // A statement that has changed no row has left only conditions. As with the tables of a view, those of unreadable ones are left out.
     const tables::PlanStep own = [&]() -> Result<dfs::AtomicChange> {
       TUSK_ASSIGN(dfs::AtomicChange step, plan());
@@ -121,7 +121,11 @@ Result<tables::Committed> CommitWithRights(Context& context, std::vector<tables:
   TUSK_ASSIGN(const std::shared_ptr<dfs::FileSystem> publisher, PublisherOf(context, changes, has_only_entries));
   const tables::PlanStep confined = [&]() -> Result<dfs::AtomicChange> {
     TUSK_ASSIGN(dfs::AtomicChange step, plan());
+    const std::vector<dfs::RenameStep> renames = step.renames;
+    std::erase_if(step.renames,
+                  [&](const dfs::RenameStep& one) { return of_gateway.contains(one.from) || of_gateway.contains(one.to); });
     TUSK_TRY(ConfineToUser(catalog.files(), context.user, &step));
+    step.renames = renames;
     return step;
   };
   return tables::CommitWith(*publisher, changes, context.id, context.user, catalog.format(), confined);

@@ -1,4 +1,5 @@
-// Chooses with whose rights a commit is published, if it changes tables that the user has borrowed (privileges/borrowed_tables.h).
+// Chooses with whose rights a commit is published, if it changes tables that the user has borrowed (privileges/borrowed_tables.h),
+// or views of other users (privileges/views_of_others.h).
 //
 // The NameNode makes a step with the rights of one user. Log entries of one owner's tables are published as that owner. Anything
 // else needs the gateway's user, a superuser. The rest of such a step is first checked against the user's own rights, and becomes
@@ -8,6 +9,7 @@
 // Thread: that of the operation.
 #pragma once
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -20,7 +22,8 @@ namespace tusk::sql::warehouse {
 Status ConfineToUser(dfs::FileSystem& files, const std::string& user, dfs::AtomicChange* step);
 
 // As tables::CommitWith, for which it sets the files of each change. `has_only_entries` says that the planned step has nothing but conditions.
+// The renames from and to the paths `of_gateway`, which `plan` may change, need not be within the user's rights.
 Result<tables::Committed> CommitWithRights(Context& context, std::vector<tables::Change>& changes, const tables::PlanStep& plan,
-                                           bool has_only_entries);
+                                           bool has_only_entries, const std::set<std::string>& of_gateway = {});
 
 }  // namespace tusk::sql::warehouse

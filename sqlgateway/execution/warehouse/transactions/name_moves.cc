@@ -6,9 +6,11 @@
 
 #include "common/base/try.h"
 #include "dfs/protocol/path.h"
+#include "sqlgateway/execution/warehouse/names/indexed_dependencies.h"
 #include "sqlgateway/execution/warehouse/names/renamed_references.h"
 #include "sqlgateway/execution/warehouse/privileges/initial_privileges.h"
 #include "sqlgateway/execution/warehouse/privileges/privilege_changes.h"
+#include "sqlgateway/execution/warehouse/privileges/views_of_others.h"
 #include "sqlgateway/execution/warehouse/transactions/former_tables.h"
 #include "sqlgateway/storage/catalog/file_names.h"
 #include "sqlgateway/storage/catalog/passwords.h"
@@ -75,10 +77,55 @@ void AddSuccessions(Context& context, Moves* moves) {
   }
 }
 
+Status ChangedByOthers(const std::string& place) { return ConcurrentUpdate("Another transaction has changed " + place + "."); }
+
+// Returns the stored view that the change replaces or drops, if that takes the gateway's rights.
+Result<std::optional<catalog::Relation>> ViewOfOther(Context& context, const NameChange& change) {
+  const bool removes = change.kind == NameChange::Kind::kDrop || (change.kind == NameChange::Kind::kDefine && change.replace);
+  if (!removes || !IsFoundDependent(context.transaction, change.replaced_oid)) return std::optional<catalog::Relation>();
+  Result<std::optional<catalog::Relation>> stored = [&] {
+    const SearchRights rights(context.names);
+    return context.catalog.Find(change.schema, change.name);
+  }();
+  if (!stored.ok() || !*stored) return std::optional<catalog::Relation>();  // The user's own attempt tells what is wrong.
+  TUSK_ASSIGN(const bool needs_gateway, NeedsGateway(context.names, **stored));
+  return needs_gateway ? std::move(*stored) : std::nullopt;
+}
+
+// The hidden paths are in the warehouse itself, where the user cannot put anything else in their place.
+Status MoveViewOfOther(Context& context, const NameChange& change, const catalog::Relation& view, Moves* moves) {
+  const std::string place = context.catalog.FolderOf(change.schema, change.name), predecessor = moves->PathBefore(place);
+  const bool drops = change.kind == NameChange::Kind::kDrop;
+  const bool is_same = change.replaced_oid == view.oid || (drops && moves->of_gateway.contains(predecessor));
+  if (!is_same) return ChangedByOthers(place);
+  moves->gateway = context.names.FilesToSearchWith();
+  dfs::FileSystem& files = *moves->gateway;
+  TUSK_ASSIGN(moves->conditions.emplace_back(), AsItIs(files, context.catalog.FolderOf(change.schema)));
+  moves->conditions.push_back({.path = place, .inode = view.inode});
+  const std::string removed = PathOfDropped(NewHiddenPath(context.catalog.warehouse()), change.name);
+  moves->steps.push_back({place, removed});
+  moves->of_gateway.insert(removed);
+  (drops ? moves->dropped : moves->replaced).push_back(removed);
+  if (drops) return OkStatus();
+
+  const std::string staged = NewHiddenPath(context.catalog.warehouse());
+  moves->steps.push_back({staged, place});
+  moves->of_gateway.insert(staged);
+  moves->staged.push_back(staged);
+  TUSK_TRY(
+      dfs::WriteWholeFile(files, staged, change.definition, {.create_parents = false, .durable = true, .mode = kOwnersFile}));
+  TUSK_ASSIGN(const dfs::FileStatus before, files.StatLink(predecessor));
+  TUSK_TRY(files.SetOwner(staged, "", before.group));
+  TUSK_TRY(CopyPrivileges(files, predecessor, staged));
+  TUSK_ASSIGN(const dfs::FileStatus written, files.StatLink(staged));
+  return written.owner == view.owner ? OkStatus() : ChangedByOthers(place);
+}
+
 // New tables come last: their names were free when the transaction had done all the rest.
 Status AddMoves(Context& context, Moves* moves) {
   using Kind = NameChange::Kind;
   std::set<std::string> rebased;
+  std::map<std::string, catalog::Relation> views_of_others;  // by place, until they are dropped
   for (NameChange& change : std::vector(context.transaction.names())) {
     const std::string place = context.catalog.FolderOf(change.schema, change.name);
     if (rebased.contains(place)) continue;
@@ -91,6 +138,16 @@ Status AddMoves(Context& context, Moves* moves) {
       continue;
     }
     const std::string predecessor = moves->PathBefore(place);
+    if (change.replaced_oid != 0 && predecessor == place) {
+      TUSK_ASSIGN(const auto view, ViewOfOther(context, change));
+      if (view) views_of_others[place] = *view;
+    }
+    if (const auto view = views_of_others.find(place); view != views_of_others.end()) {
+      if (change.kind != Kind::kDrop && change.kind != Kind::kDefine) return ChangedByOthers(place);
+      TUSK_TRY(MoveViewOfOther(context, change, view->second, moves));
+      if (change.kind == Kind::kDrop) views_of_others.erase(view);
+      continue;
+    }
     if (change.replaced_oid != 0 && predecessor == place) {
       TUSK_ASSIGN(moves->conditions.emplace_back(), AsItIs(context.catalog.files(), place));
       TUSK_ASSIGN(const auto stored, context.catalog.Find(change.schema, change.name));
@@ -143,13 +200,13 @@ Result<Moves> PlanMoves(Context& context) {
 
 void DiscardStaged(dfs::FileSystem& files, Moves* moves) {
   // One that stays is in nobody's way.
-  for (const std::string& path : moves->staged) std::ignore = files.Delete(path, false, dfs::Trash::kSkip);
+  for (const std::string& path : moves->staged) std::ignore = moves->FilesOf(path, files).Delete(path, false, dfs::Trash::kSkip);
   moves->staged.clear();
 }
 
 Result<bool> AreCurrent(dfs::FileSystem& files, const Moves& moves) {
   for (const dfs::PathCondition& condition : moves.conditions) {
-    TUSK_ASSIGN(const dfs::PathCondition current, AsItIs(files, condition.path));
+    TUSK_ASSIGN(const dfs::PathCondition current, AsItIs(moves.gateway ? *moves.gateway : files, condition.path));
     if (current != condition) return false;
   }
   return true;

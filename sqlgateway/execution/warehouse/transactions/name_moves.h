@@ -4,6 +4,8 @@
 // Errors: 40001 if another transaction has replaced an object, and those of the file system. Thread: that of the operation.
 #pragma once
 
+#include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -21,7 +23,13 @@ struct Moves {
   std::vector<dfs::PathCondition> conditions;
   // The records of former_tables.h.
   std::vector<dfs::AttributeChange> successions;
+  // The hidden paths from and to which `gateway` moves views of other users (privileges/views_of_others.h).
+  std::set<std::string> of_gateway;
+  std::shared_ptr<dfs::FileSystem> gateway;
 
+  dfs::FileSystem& FilesOf(const std::string& hidden, dfs::FileSystem& otherwise) const {
+    return of_gateway.contains(hidden) ? *gateway : otherwise;
+  }
   // Returns the path at which the file is stored now that has the path `place` after the steps.
   std::string PathBefore(std::string place) const;
 };

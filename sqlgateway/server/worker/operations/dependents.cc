@@ -9,6 +9,7 @@
 #include "sqlgateway/execution/warehouse/names/indexed_dependencies.h"
 #include "sqlgateway/execution/warehouse/names/renamed_references.h"
 #include "sqlgateway/execution/warehouse/names/user_objects.h"
+#include "sqlgateway/execution/warehouse/privileges/views_of_others.h"
 #include "sqlgateway/execution/warehouse/properties/delta_properties.h"
 #include "sqlgateway/execution/warehouse/properties/table_properties.h"
 #include "sqlgateway/language/dialect/writer.h"
@@ -26,10 +27,17 @@ using DependentRole = warehouse::StoredText::Role;
 
 // Another transaction may have replaced, renamed or dropped a definition since the search found it.
 Result<catalog::Relation> CurrentDefinition(Work& work, const dialect::Name& name, const catalog::Relation& found) {
+  const warehouse::SearchRights rights(work.names);
   if (work.names.IsChangedHere(name)) return work.names.Get(name);
   TUSK_ASSIGN(std::optional<catalog::Relation> stored, work.names.Find(name));
   if (!stored || stored->oid != found.oid) return work.names.NoteMovedDefinition();
   return std::move(*stored);
+}
+
+bool HasForeignText(Work& work, const catalog::Relation& holder) {
+  const warehouse::SearchRights rights(work.names);
+  return holder.Is(catalog::Definition::Kind::kView) && !work.names.IsChangedHere({holder.schema, holder.name}) &&
+         !work.catalog.IsSigned(holder);
 }
 
 // `followed` is the new name of a relation, if that is the only reason for the change.
@@ -70,21 +78,24 @@ Status FollowColumnsInQuery(Work& work, const warehouse::Dependent& dependent, c
     return subquery;
   });
   if (!differs) return OkStatus();
-  if (const Status allowed = RequireMayRewrite(work, {dependent}, change); !allowed.ok()) {
+  const Status allowed = RequireMayRewrite(work, {dependent}, change);
+  TUSK_ASSIGN(const bool is_of_other, warehouse::NeedsGateway(work.names, dependent.holder));
+  if (!allowed.ok() || is_of_other) {
     // The columns that a star gains at the end of a query on one relation are left out when the view is read.
     const bool only_gains = std::equal(before.begin(), before.end(), after.begin());
     const auto relations =
         std::ranges::count(warehouse::ReferencesOf(dependent.text), Reference::Kind::kRelation, &Reference::kind);
     const bool is_plain = text.starts_with("SELECT * FROM (") &&
                           text.find("SELECT", text.find(" FROM ")) == text.rfind("SELECT") && text.find(" JOIN ") == text.npos;
-    return only_gains && relations == 1 && is_plain ? OkStatus() : allowed;
+    if (only_gains && relations == 1 && is_plain) return OkStatus();
+    TUSK_TRY(allowed);
   }
   if (dependent.text.role == DependentRole::kQuery) {
     // ONLY, TABLESAMPLE and grouping by a primary key need the table itself.
     const ScopedSearchPath path(work, warehouse::PathOfStoredQuery(dependent.holder, dependent.text.search_path));
     const Status analyzed = warehouse::AnalyzeText(work, text).status();
     const std::string code = analyzed.ok() ? "" : FromStatus(analyzed).code;
-    if (code == sqlstate::kSyntaxError || code == sqlstate::kGroupingError) {
+    if (code == sqlstate::kSyntaxError || code == sqlstate::kGroupingError || (is_of_other && code == sqlstate::kNoPermission)) {
       return Refuse(sqlstate::kNotSupported,
                     "cannot " + change + ", because " + DescribeDependent(work, dependent) + " cannot follow",
                     "Drop the view, and create it again afterwards.");
@@ -161,11 +172,11 @@ Status RequireMayRewrite(Work& work, const Dependents& dependents, const std::st
           "cannot " + change + ", because " + DescribeDependent(work, dependent) + " has DuckDB's syntax and cannot follow",
           "Drop the view, and create it again afterwards.");
     }
-    const Status as_owner = RequireOwner(work, holder);
+    TUSK_ASSIGN(const bool needs_gateway, warehouse::NeedsGateway(work.names, holder));
+    const Status as_owner = needs_gateway && !dependent.references.empty() ? OkStatus() : RequireOwner(work, holder);
     if (!as_owner.ok() && FromStatus(as_owner).code != sqlstate::kNoPermission) return as_owner;
     // Writing a view anew would vouch for a text that somebody else has put under its owner's name.
-    const bool is_foreign_text = holder.Is(catalog::Definition::Kind::kView) &&
-                                 !work.names.IsChangedHere({holder.schema, holder.name}) && !work.catalog.IsSigned(holder);
+    const bool is_foreign_text = HasForeignText(work, holder);
     if (as_owner.ok() && !is_foreign_text) continue;
     if (as_owner.ok()) TUSK_TRY(CurrentDefinition(work, {holder.schema, holder.name}, holder));
     return ToStatus({std::string(sqlstate::kNoPermission),

@@ -5,6 +5,7 @@
 #include "common/base/try.h"
 #include "common/text/ascii.h"
 #include "sqlgateway/execution/warehouse/names/user_objects.h"
+#include "sqlgateway/execution/warehouse/privileges/views_of_others.h"
 #include "sqlgateway/execution/warehouse/properties/field_properties.h"
 #include "sqlgateway/execution/warehouse/properties/model_property.h"
 #include "sqlgateway/execution/warehouse/properties/table_properties.h"
@@ -240,7 +241,7 @@ Status Dropper::DropDependent(const warehouse::Dependent& dependent) {
   if (IsPartOfFunction(dependent.text.role)) return DropFunction(object, dependent.text.part);
   switch (dependent.text.role) {
     case DroppedRole::kPartitionParent: TUSK_TRY(RequireMayDrop(work_, dependent.holder)); return DropRelation(holder);
-    case DroppedRole::kQuery: return DropRelation(holder);
+    case DroppedRole::kQuery: return DropDependentView(dependent.holder);
     case DroppedRole::kDomainBase:
     case DroppedRole::kDomainDefault: return DropType(object);
     case DroppedRole::kDomainCheck:
@@ -255,6 +256,26 @@ Status Dropper::DropDependent(const warehouse::Dependent& dependent) {
     }
     default: return DropPartOfTable(dependent);
   }
+}
+
+Status Dropper::DropDependentView(const catalog::Relation& view) {
+  const dialect::Name name{view.schema, view.name};
+  TUSK_ASSIGN(const bool needs_gateway, warehouse::NeedsGateway(work_.names, view));
+  if (!needs_gateway) {
+    const Status allowed = view.is_table() && view.owner != work_.state.user ? RequireMayDrop(work_, view) : OkStatus();
+    if (allowed.ok()) return DropRelation(name);
+    SqlError error = FromStatus(allowed);
+    if (error.code != sqlstate::kNoPermission) return allowed;
+    error.hint = "Let " + view.owner + " drop it first, or run the statement as a superuser.";
+    return ToStatus(error);
+  }
+  if (!begun_.insert(name).second) return OkStatus();
+  Expect(name);
+  TUSK_TRY(
+      DropDependents(warehouse::DependentsOf(work_.names, {warehouse::ObjectId::Kind::kRelation, name}), "view " + name.name));
+  work_.transaction.Add(
+      {.kind = warehouse::NameChange::Kind::kDrop, .schema = name.schema, .name = name.name, .replaced_oid = view.oid});
+  return OkStatus();
 }
 
 Status Dropper::DropPartOfTable(const warehouse::Dependent& dependent) {

@@ -36,6 +36,7 @@ class Dropper {
 
  private:
   Status DropDependent(const warehouse::Dependent& dependent);
+  Status DropDependentView(const catalog::Relation& view);
   Status DropPartOfTable(const warehouse::Dependent& dependent);
   Status ReleaseSequence(const catalog::Relation& sequence);
 
