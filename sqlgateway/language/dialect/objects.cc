@@ -93,9 +93,12 @@ TranslatedStatement GrantStatement(const PgQuery__GrantStmt& statement, Translat
   if (statement.grantor != nullptr)
     context->RefuseFeature("GRANTED BY is not supported; the owner is the grantor of every privilege");
   grant.all_in_schema = statement.targtype == PG_QUERY__GRANT_TARGET_TYPE__ACL_TARGET_ALL_IN_SCHEMA;
+  bool is_select_on_columns = true;
   for (const Node* node : List(statement.n_privileges, statement.privileges)) {
     const PgQuery__AccessPriv& privilege = *node->access_priv;
-    if (privilege.priv_name[0] != '\0') grant.privileges.emplace_back(privilege.priv_name);
+    // `privileges` are those on whole objects, and `columns` get SELECT.
+    if (privilege.n_cols == 0) grant.privileges.emplace_back(privilege.priv_name);
+    is_select_on_columns &= privilege.n_cols == 0 || std::string_view(privilege.priv_name) == "select";
     for (std::string& column : StringsOf(List(privilege.n_cols, privilege.cols))) grant.columns.push_back(std::move(column));
   }
   for (const Node* object : List(statement.n_objects, statement.objects)) grant.names.push_back(ObjectNameOf(object).name);
@@ -104,6 +107,8 @@ TranslatedStatement GrantStatement(const PgQuery__GrantStmt& statement, Translat
     context->RefuseFeature("WITH GRANT OPTION is not supported; whoever owns an object grants rights on it");
   if (grant.kind != ObjectKind::kTable && !grant.columns.empty())
     context->Refuse("0LP01", "column privileges are only valid for relations");
+  else if (!is_select_on_columns && statement.targtype != PG_QUERY__GRANT_TARGET_TYPE__ACL_TARGET_DEFAULTS)
+    context->RefuseFeature("single columns can be read or not: only SELECT is granted on them");
   return {statement.is_grant ? "GRANT" : "REVOKE", std::move(grant)};
 }
 

@@ -710,11 +710,13 @@ CREATE VIEW information_schema_tusk.columns AS
     s.increment::VARCHAR AS identity_increment, s.highest::VARCHAR AS identity_maximum, s.lowest::VARCHAR AS identity_minimum,
     CASE WHEN s.cycles THEN 'YES' ELSE 'NO' END AS identity_cycle, 'NEVER' AS is_generated, NULL::VARCHAR AS generation_expression,
     CASE WHEN r.kind IN ('r', 'p') THEN 'YES' ELSE 'NO' END AS is_updatable
-  FROM tusk_relations() AS r JOIN tusk_columns() AS c ON c.relation_oid = r.oid LEFT JOIN information_schema_tusk.k_type ON k_oid = c.type_oid
+  -- Privileges are looked up only for the relations of others, and for single columns only if the relation has none.
+  FROM (SELECT *, CASE WHEN oid < 16384 OR pgc.pg_get_userbyid(owner_oid) = tusk_session_user() THEN true
+    ELSE pgc.has_table_privilege(oid, 'SELECT, INSERT, UPDATE, REFERENCES') END AS k_has_all FROM tusk_relations()) AS r
+  JOIN tusk_columns() AS c ON c.relation_oid = r.oid LEFT JOIN information_schema_tusk.k_type ON k_oid = c.type_oid
   LEFT JOIN tusk_defaults() AS d ON d.relation_oid = c.relation_oid AND d.number = c.number
   LEFT JOIN tusk_sequences() AS s ON s.relation_oid = c.identity_sequence
-  -- Unlike PostgreSQL, the releases list the columns of sequences here.
-  WHERE r.kind IN ('r', 'p', 'v', 'f', 'S');
+  WHERE r.kind IN ('r', 'p', 'v', 'f') AND CASE WHEN k_has_all THEN true ELSE pgc.has_column_privilege(r.oid, c.number, 'SELECT') END;
 CREATE VIEW information_schema_tusk.domains AS
   SELECT tusk_database() AS domain_catalog, tusk_schema_name(k_schema) AS domain_schema, k_name AS domain_name, k_data_type AS data_type,
     information_schema_tusk._pg_char_max_length(k_base, k_modifier) AS character_maximum_length,

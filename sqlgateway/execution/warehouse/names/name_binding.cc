@@ -189,13 +189,15 @@ Result<engine::Found> NameResolver::RowsAt(tables::SnapshotPtr snapshot, const s
   const auto& fields = snapshot->metadata.fields;
   const bool plain = std::all_of(fields.begin(), fields.end(), [](const auto& field) { return ShownType(field).empty(); });
   if (plain && !reads_scales_ && !granted_ && more_rows.empty()) return engine::Found(std::move(data));
-  std::string list;
+  std::string list, columns;
   for (const tables::Field& field : fields) {
     const Sql column = SqlName(field.name);
     const std::string shown = ShownType(field);
     list += list.empty() ? "" : ", ";
+    columns += (columns.empty() ? "" : ", ") + column.sql();
     if (granted_ && !granted_->contains(field.name)) {
-      list += FormatSql("{} AS {}", RawSql(DeniedColumn(name, shown.empty() ? engine::EngineType(field.type) : shown)), column);
+      // Without an alias, the error itself stands in the plans that need the column, where EXPLAIN finds it.
+      list += DeniedColumn(name, shown.empty() ? engine::EngineType(field.type) : shown);
     } else {
       list += shown.empty() ? column.sql() : FormatSql("CAST({} AS {}) AS {}", column, RawSql(shown), column);
     }
@@ -203,7 +205,9 @@ Result<engine::Found> NameResolver::RowsAt(tables::SnapshotPtr snapshot, const s
   if (!reads_scales_) data.snapshot = WithoutScales(snapshot);
   std::string rows = Mark(std::move(data));
   if (!more_rows.empty()) rows = "(SELECT * FROM " + rows + " UNION ALL " + more_rows + ")";
-  return engine::Found(engine::SubQuery{"SELECT " + list + " FROM " + rows});
+  std::string query = "SELECT " + list + " FROM " + rows;
+  if (granted_) query = FormatSql("SELECT * FROM ({}) AS granted({})", RawSql(query), RawSql(columns));
+  return engine::Found(engine::SubQuery{std::move(query)});
 }
 
 // `denied`: why the reader at hand cannot read the table's files.

@@ -93,6 +93,19 @@ boost::json::object ToJson(const PlanNode& plan) {
   return json;
 }
 
+// A column that the user may not read is an expression that raises this error.
+Status RequireReadableColumns(const boost::json::value& plan) {
+  if (plan.is_array()) {
+    for (const auto& part : plan.get_array()) TUSK_TRY(RequireReadableColumns(part));
+  } else if (plan.is_object()) {
+    for (const auto& member : plan.get_object()) TUSK_TRY(RequireReadableColumns(member.value()));
+  } else if (plan.is_string()) {
+    const std::optional<SqlError> error = DecodeSqlError(std::string(plan.get_string()));
+    if (error && error->code == sqlstate::kNoPermission) return Refuse(sqlstate::kNoPermission, error->message);
+  }
+  return OkStatus();
+}
+
 // The query in a statement, which is what takes its time.
 std::string QueryOf(const dialect::Body& body) {
   if (const auto* query = std::get_if<dialect::Query>(&body)) return query->sql;
@@ -139,6 +152,7 @@ Result<Outcome> Run(Work& work, const dialect::Explain& explain) {
   const auto json = boost::json::parse(lines == 0 ? "" : answer->Text(0, 1).value_or(""), error, {}, options);
   if (error || !json.is_array() || json.get_array().empty())
     return Refuse(sqlstate::kInternal, "the engine's plan cannot be read");
+  TUSK_TRY(RequireReadableColumns(json));
   engine::PlanColumns columns;
   const PlanNode plan = Read(json.get_array()[0], &columns);
   // The choice of the mode needs the engine.

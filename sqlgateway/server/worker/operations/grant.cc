@@ -22,8 +22,6 @@ namespace {
 constexpr size_t kMaxGranteeBytes = 200;
 
 Status GrantOnColumns(Work& work, const dialect::Grant& grant, const dialect::Name& name) {
-  if (grant.privileges != std::vector<std::string>{"select"})
-    return Refuse(sqlstate::kNotSupported, "single columns can be read or not: only SELECT is granted on them");
   TUSK_ASSIGN(const warehouse::Target target, OpenAsOwner(work, name));
   TUSK_TRY(work.names.access().RequireOwner(work.names.access().Of(target.relation), work.state.user));
   TUSK_TRY(warehouse::PlacesOf(target, grant.columns).status());
@@ -167,6 +165,15 @@ Status GrantOnRelation(Work& work, const dialect::Grant& grant, const catalog::R
   return RevokeAllColumns(work, relation, users);
 }
 
+// No privileges stand for all of them only if the statement has no columns either.
+Status GrantOnRelationAndColumns(Work& work, const dialect::Grant& grant, const dialect::Name& name) {
+  if (grant.columns.empty() || !grant.privileges.empty()) {
+    TUSK_ASSIGN(const catalog::Relation relation, work.names.Get(name));
+    TUSK_TRY(GrantOnRelation(work, grant, relation));
+  }
+  return grant.columns.empty() ? OkStatus() : GrantOnColumns(work, grant, name);
+}
+
 Status GrantInSchema(Work& work, const dialect::Grant& grant, const std::string& schema) {
   TUSK_ASSIGN(const bool exists, work.names.SchemaExists(schema));
   if (!exists) return Refuse(sqlstate::kUndefinedSchema, "schema \"" + schema + "\" does not exist");
@@ -181,7 +188,7 @@ Status GrantInSchema(Work& work, const dialect::Grant& grant, const std::string&
     const bool is_sequence = relation.Is(catalog::Definition::Kind::kSequence);
     if (relation.schema != schema || is_sequence != (grant.kind == dialect::ObjectKind::kSequence)) continue;
     TUSK_TRY(grant.columns.empty() ? GrantOnRelation(work, grant, relation)
-                                   : GrantOnColumns(work, grant, {schema, relation.name}));
+                                   : GrantOnRelationAndColumns(work, grant, {schema, relation.name}));
   }
   return OkStatus();
 }
@@ -251,11 +258,8 @@ Result<Outcome> Run(Work& work, const dialect::Grant& grant) {
   for (const dialect::Name& name : grant.names) {
     if (grant.all_in_schema || grant.kind == dialect::ObjectKind::kSchema) {
       TUSK_TRY(GrantInSchema(work, grant, name.name));
-    } else if (!grant.columns.empty()) {
-      TUSK_TRY(GrantOnColumns(work, grant, name));
     } else {
-      TUSK_ASSIGN(const catalog::Relation relation, work.names.Get(name));
-      TUSK_TRY(GrantOnRelation(work, grant, relation));
+      TUSK_TRY(GrantOnRelationAndColumns(work, grant, name));
     }
   }
   return Outcome{grant.grant ? "GRANT" : "REVOKE"};

@@ -119,7 +119,7 @@ class Round:
         kind, name, owner = self.chance.choice(list(self.objects()))
         some = ", ".join(self.chance.sample(PRIVILEGES[kind], self.chance.randint(1, 2)))
         is_table = kind == "table" and not name.endswith(".v")
-        what = self.chance.choice([some] * 5 + ["ALL"] + (["SELECT (a)"] * 2 if is_table else []))
+        what = self.chance.choice([some] * 5 + ["ALL"] + (["SELECT (a)", "SELECT (a)", f"{some}, SELECT (a)"] if is_table else []))
         grantee = self.chance.choice([user for user in (*USERS, *USERS, "public") if user != owner])
         sql = self.chance.choice(("GRANT {} TO {}", "GRANT {} TO {}", "REVOKE {} FROM {}")).format(f"{what} ON {kind} {name}", grantee)
         self.compare(self.chance.choice((owner, owner, owner, self.anybody())), self.chance.choice([sql] * 9 + [f"BEGIN; {sql}; ROLLBACK"]))
