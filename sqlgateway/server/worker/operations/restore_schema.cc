@@ -28,6 +28,7 @@
 #include "sqlgateway/server/worker/operations/unnamed_schema.h"
 #include "sqlgateway/server/worker/table_parts.h"
 #include "sqlgateway/storage/catalog/file_names.h"
+#include "sqlgateway/storage/catalog/passwords.h"
 #include "sqlgateway/storage/files/hive_table.h"
 #include "sqlgateway/storage/tables/keys.h"
 #include "sqlgateway/views/view_options.h"
@@ -118,6 +119,7 @@ class SchemaCopy {
   Status Rewrite() {
     for (auto& [name, object] : objects_) {
       if (object.planned.Is(CopiedKind::kSequence)) TUSK_TRY(MakeOwnPosition(&object.planned));
+      if (object.planned.definition) TUSK_TRY(MakeOwnPasswords(&object.planned));
     }
     for (const auto& [name, object] : objects_) {
       if (object.planned.table) TUSK_TRY(AdvanceSequencesOf(object.planned));
@@ -357,6 +359,21 @@ class SchemaCopy {
     for (const std::string& path : {dfs::JoinDfsPath(own, catalog::NameOf(*position)), own})
       TUSK_TRY(files_.SetOwner(path, sequence->file.owner, ""));
     sequence->definition->location = own;
+    return OkStatus();
+  }
+
+  // Passwords are outside the schema, too, and a change of the table's owner takes their directory with it.
+  Status MakeOwnPasswords(UnnamedObject* table) {
+    const std::string& warehouse = work_.catalog.warehouse();
+    if (catalog::PasswordFolderOf(warehouse, *table->definition).empty()) return OkStatus();
+    Result<catalog::Definition> whole = catalog::WithPasswords(files_, warehouse, table->file.owner, *table->definition);
+    if (whole.status().code() == Code::kPermissionDenied) {
+      work_.Notice("the table " + table->name.name + " has lost its passwords");
+      whole = catalog::WithoutPasswords(*table->definition);
+    }
+    TUSK_TRY(whole.status());
+    TUSK_TRY(catalog::StorePasswords(files_, warehouse, table->file.owner, &*whole).status());
+    *table->definition = std::move(*whole);
     return OkStatus();
   }
 

@@ -131,3 +131,12 @@ def test_only_a_hidden_copy_gets_a_free_name(cluster):
     assert "25001" in error(cluster, "BEGIN", f"RESTORE SCHEMA other FROM '{path}'")
     assert rows(cluster, f"restore schema Other from '{path}' originally PLAIN;", "SELECT count(*) FROM other.t") == ["0"]
     rows(cluster, "CREATE TABLE schema (n int)", "RESTORE schema TO VERSION AS OF 0")
+
+
+def test_the_copy_has_passwords_of_its_own(cluster):
+    rows(cluster, "CREATE SCHEMA keys", f"""CREATE TABLE keys.t (url text) WITH (format = 'json', location = 'kafka://{cluster.subnet}.200:9092/t',
+                                            "kafka.sasl.password" = 'hush')""")
+    restore(cluster, "spare", copy(cluster, "keys"), "keys")
+    cluster.tusk("sql", "-c", "ALTER TABLE spare.t OWNER TO bob")
+    for user, table in (("ann", "keys.t"), ("bob", "spare.t")):
+        assert "hush" in cluster.sql(user, f"SELECT ftoptions FROM pg_foreign_table WHERE ftrelid = '{table}'::regclass")
