@@ -254,6 +254,6 @@ Disk& Disk::Posix() {
 
 // A simulated machine has only one account.
 Status MakePrivateDirectory(const std::string& path, const OwnEntries&) { return Disk::Posix().CreateDirectories(path); }
-Status CloseToOthers(const std::string&) { return OkStatus(); }
+Status CloseToOthers(const std::string& path) { return Disk::Posix().Stat(path).status(); }
 
 }  // namespace tusk::storage
