@@ -5,6 +5,7 @@ import re
 import stat
 import subprocess
 from contextlib import contextmanager
+from pathlib import Path
 
 import pytest
 from local_cluster import BIN, LocalCluster
@@ -36,7 +37,9 @@ def as_nobody(*command, group=NOBODY.pw_gid):
 
 def readable_files(directory, group=NOBODY.pw_gid):
     """The account is given the names, so a directory that it can pass without listing it hides nothing."""
-    files = [path for path in directory.rglob("*") if path.is_file() and not path.is_symlink()]
+    # Unlike rglob, os.walk passes over a directory that a running daemon has just deleted.
+    paths = [Path(parent, name) for parent, _, names in os.walk(directory) for name in names]
+    files = [path for path in paths if path.is_file() and not path.is_symlink()]
     assert files
     found = as_nobody("sh", "-c", 'for file; do test -r "$file" && echo "$file"; done', "sh", *files, group=group).stdout
     return {os.path.relpath(line, directory) for line in found.splitlines()}
