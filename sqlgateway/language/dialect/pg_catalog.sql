@@ -716,7 +716,8 @@ CREATE VIEW information_schema_tusk.columns AS
   JOIN tusk_columns() AS c ON c.relation_oid = r.oid LEFT JOIN information_schema_tusk.k_type ON k_oid = c.type_oid
   LEFT JOIN tusk_defaults() AS d ON d.relation_oid = c.relation_oid AND d.number = c.number
   LEFT JOIN tusk_sequences() AS s ON s.relation_oid = c.identity_sequence
-  WHERE r.kind IN ('r', 'p', 'v', 'f') AND CASE WHEN k_has_all THEN true ELSE pgc.has_column_privilege(r.oid, c.number, 'SELECT') END;
+  -- Unlike PostgreSQL, the releases list the columns of sequences here.
+  WHERE r.kind IN ('r', 'p', 'v', 'f', 'S') AND CASE WHEN k_has_all THEN true ELSE pgc.has_column_privilege(r.oid, c.number, 'SELECT') END;
 CREATE VIEW information_schema_tusk.domains AS
   SELECT tusk_database() AS domain_catalog, tusk_schema_name(k_schema) AS domain_schema, k_name AS domain_name, k_data_type AS data_type,
     information_schema_tusk._pg_char_max_length(k_base, k_modifier) AS character_maximum_length,
