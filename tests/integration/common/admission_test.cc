@@ -90,7 +90,10 @@ TEST_F(PeerAccount, IsNotThatOfAListenerAtTheFormerPortOfThePeer) {
   const int on = 1;
   const sockaddr_in server = Resolve({"127.0.0.1", port_.port}).value();
   Socket client(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
-  ::setsockopt(client.fd(), SOL_SOCKET, SO_REUSEADDR, &on, sizeof(on));
+  // A port that connect chooses may be shared with other connections, which would keep the listener from it.
+  const std::string host = "127.255.254.1";
+  const sockaddr_in any_port = Resolve({host, 0}).value();
+  ASSERT_EQ(::bind(client.fd(), reinterpret_cast<const sockaddr*>(&any_port), sizeof(any_port)), 0);
   ASSERT_EQ(::connect(client.fd(), reinterpret_cast<const sockaddr*>(&server), sizeof(server)), 0);
   const Descriptor accepted = AcceptFrom(port_.fd);
   sockaddr_in own{};
@@ -100,7 +103,7 @@ TEST_F(PeerAccount, IsNotThatOfAListenerAtTheFormerPortOfThePeer) {
   constexpr int kTcpRepair = 19;
   if (::setsockopt(client.fd(), IPPROTO_TCP, kTcpRepair, &on, sizeof(on)) != 0) GTEST_SKIP() << "it needs CAP_NET_ADMIN";
   client = Socket();
-  const Descriptor namesake(OpenListeningSocket({"127.0.0.1", ntohs(own.sin_port)}, 1).value().fd);
+  const Descriptor namesake(OpenListeningSocket({host, ntohs(own.sin_port)}, 1).value().fd);
   EXPECT_EQ(FindPeerUid(accepted.fd()).status().code(), Code::kNotFound);
 }
 

@@ -105,7 +105,8 @@ TEST(ObjectStatements, NameWhatTheyAreAbout) {
   EXPECT_EQ(comment.column, "a");
   EXPECT_EQ(BodyIn<Comment>("COMMENT ON TABLE t IS NULL").text, std::nullopt);
   const auto grant = BodyIn<Grant>("GRANT SELECT (a), INSERT ON t TO PUBLIC, joe");
-  EXPECT_EQ(grant.privileges, (std::vector<std::string>{"select", "insert"}));
+  EXPECT_EQ(grant.privileges, std::vector<std::string>{"insert"});
+  EXPECT_EQ(grant.columns, std::vector<std::string>{"a"});
   EXPECT_EQ(grant.users, (std::vector<std::string>{"public", "joe"}));
   EXPECT_TRUE(BodyIn<Grant>("REVOKE ALL ON ALL TABLES IN SCHEMA s FROM joe").all_in_schema);
 }
