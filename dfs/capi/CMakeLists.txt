@@ -5,6 +5,7 @@ tusk_library(dfs_capi
     connect.cc
     copy.cc
     file_info.cc
+    fork.cc
     handles.cc
     last_error.cc
     names.cc

@@ -2,6 +2,8 @@
 // A connection asks the NameNode once before it is given out: programs test what hdfsConnect returns, and nothing later.
 #include "dfs/capi/connect.h"
 
+#include <unistd.h>
+
 #include <map>
 
 #include "common/base/try.h"
@@ -40,9 +42,11 @@ SharedFileSystems& Shared() {
   return *shared;
 }
 
-// A name for everything that two connections must have in common; no part of it can hold a NUL.
+// A name for everything that two connections must have in common; no part of it can hold a NUL. The process is a part,
+// because a FileSystem that only another thread held at a fork has not been restarted for the child.
 std::string KeyOf(const ConnectRequest& request, const ClientOptions& options) {
   std::string key = UriOf(options) + '\0' + rpc::AddressListText(options.NameNodes()) + '\0' + options.user;
+  key += '\0' + std::to_string(::getpid());
   for (const auto& [name, value] : request.settings) key += '\0' + name + '\0' + value;
   return key;
 }

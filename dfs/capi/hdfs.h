@@ -12,6 +12,7 @@
 //         be reached; EIO.
 // Paths:  absolute, relative to the working directory, or "hdfs://host:port/path" of the cluster of `fs`.
 // Thread: every function from any thread; calls that move the position of one file wait for each other.
+// Fork:   a child may use the hdfsFS and the files for reading that it has inherited. Files for writing stay the parent's (EBUSY).
 // Owner:  what a function returns belongs to the caller until the function named with it. A file may outlive its hdfsFS.
 #pragma once
 

@@ -10,6 +10,7 @@
 
 #include "common/base/errno_code.h"
 #include "common/base/result.h"
+#include "dfs/capi/fork.h"
 
 namespace tusk::dfs::capi {
 
@@ -26,6 +27,7 @@ T Fail(T failure, int number, std::string sentence) {
 // Runs `body`, which returns a Result<T>. Nothing that is thrown leaves it: the caller is C.
 template <class T, class Body>
 T Answer(T failure, Body&& body) {
+  const RunningCall call;
   try {
     Result<T> result = body();
     if (result.ok()) return std::move(result).value();

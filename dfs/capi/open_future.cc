@@ -1,9 +1,11 @@
 // hdfsOpenFileBuilder and hdfsOpenFileFuture: a file opened for reading by a thread of its own.
 #include <chrono>
 #include <condition_variable>
+#include <memory>
 #include <thread>
 
 #include "common/base/try.h"
+#include "dfs/capi/fork.h"
 #include "dfs/capi/handles.h"
 
 struct hdfsOpenFileBuilder {
@@ -44,6 +46,7 @@ void CloseUntaken(const tusk::Result<hdfsFile>& result) {
 }
 
 void Open(hdfsOpenFileFuture& future, hdfs_internal& connection, const std::string& path) {
+  const capi::RunningCall call;
   tusk::Result<hdfsFile> result = tusk::Internal("not opened");
   try {
     result = capi::OpenAs(connection, path, {});
@@ -84,6 +87,16 @@ std::chrono::nanoseconds Duration(int64_t count, javaConcurrentTimeUnit unit) {
 }
 
 }  // namespace
+
+void tusk::dfs::capi::EndFuturesAfterFork() {
+  Futures().ForEach([](hdfsOpenFileFuture& future) {
+    std::construct_at(&future.mutex);
+    std::construct_at(&future.ended);
+    std::construct_at(&future.opener);
+    if (future.result || future.cancelled) return;
+    future.result = tusk::Result<hdfsFile>(tusk::Cancelled("the file was not open yet when the process forked; open it again"));
+  });
+}
 
 hdfsOpenFileBuilder* hdfsOpenFileBuilderAlloc(hdfsFS fs, const char* path) {
   return capi::OnPath<hdfsOpenFileBuilder*>(
@@ -155,7 +168,7 @@ int hdfsOpenFileFutureCancel(hdfsOpenFileFuture* handle, int) {
 void hdfsOpenFileFutureFree(hdfsOpenFileFuture* handle) {
   const auto future = Futures().Remove(handle);
   if (!future) return;
-  future->opener.join();
+  if (future->opener.joinable()) future->opener.join();
   std::lock_guard lock(future->mutex);
   if (future->result && !future->taken) CloseUntaken(*future->result);
 }

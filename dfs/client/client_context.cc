@@ -16,6 +16,12 @@ ClientContext::~ClientContext() {
   if (background_) background_->CancelAndWait();
 }
 
+void ClientContext::RestartAfterFork(ClientContext* context) {
+  context->local_replicas_.CloseAfterFork();
+  ClientOptions options = context->options();
+  std::construct_at(context, std::move(options));
+}
+
 void ClientContext::StartBackgroundWork() {
   std::call_once(background_started_, [this] {
     background_ = std::make_unique<TaskGroup>(namenode_.loop());

@@ -42,6 +42,10 @@ class ClientContext {
   void Register(OpenWriter* writer);
   void Unregister(OpenWriter* writer);  // waits for a KeepAlive that is running
 
+  // In a forked child, before it has threads: makes `context` a new client, with an id of its own and no connections, writers or
+  // threads. Those of the parent are leaked.
+  static void RestartAfterFork(ClientContext* context);
+
  private:
   static constexpr std::chrono::seconds kTick{5};
 

@@ -103,6 +103,17 @@ Result<std::unique_ptr<InputStream>> DfsInputStream::Open(std::shared_ptr<Client
   return std::unique_ptr<InputStream>(std::move(stream));
 }
 
+void DfsInputStream::RestartAfterFork() {
+  const uint64_t position = cursor_.position;
+  std::construct_at(&cursor_);
+  cursor_.position = position;
+  // If a thread of the parent was changing the plan, the NameNode is asked for the locations again.
+  const bool is_plan_intact = std::unique_lock(plan_mutex_, std::try_to_lock).owns_lock();
+  if (is_plan_intact) return;
+  std::construct_at(&plan_mutex_);
+  std::construct_at(&plan_);
+}
+
 Result<size_t> DfsInputStream::Read(std::span<std::byte> out) { return Fill(cursor_, out, /*sequential=*/true); }
 
 Result<size_t> DfsInputStream::ReadAt(uint64_t offset, std::span<std::byte> out) {
@@ -217,6 +228,7 @@ BlockRange DfsInputStream::RangeOf(const LocatedBlock& block, uint64_t position,
 }
 
 Status DfsInputStream::OpenSource(Cursor& cursor, uint64_t wanted) {
+  context_->StartBackgroundWork();  // After a fork, the context is a new one.
   while (true) {
     const std::optional<ReadPlan::Choice> choice = Choose(cursor.position);
     if (!choice) {

@@ -52,6 +52,8 @@ class DfsInputStream final : public InputStream {
   // Of the bytes read so far, those that came from files of DataNodes on this machine. Any thread.
   uint64_t local_bytes() const { return local_bytes_.load(std::memory_order_relaxed); }
   ClientContext& context() const { return *context_; }
+  // In a forked child, before it has threads: keeps the file and the position, and leaks the connections, which are the parent's.
+  void RestartAfterFork();
 
  private:
   struct Cursor {

@@ -189,6 +189,13 @@ void LocalReplicas::CloseIdle() {
   }
 }
 
+void LocalReplicas::CloseAfterFork() {
+  const std::unique_lock lock(mutex_, std::try_to_lock);
+  if (!lock.owns_lock()) return;
+  open_.clear();
+  order_.clear();
+}
+
 Result<std::shared_ptr<LocalReplica>> LocalReplicas::Ask(const DataNodeInfo& node, const BlockRange& range) {
   for (const bool only_new : {false, true}) {
     TUSK_ASSIGN(DataConnections::Lease lease, connections_.TakeLocal(node, only_new));

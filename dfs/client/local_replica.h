@@ -61,6 +61,8 @@ class LocalReplicas {
   void Forget(const DataNodeInfo& node, const Block& block);
   // Lets go of the replicas that have not been asked for lately. A deleted replica takes disk space for as long as it is open.
   void CloseIdle();
+  // Lets go of all replicas in a forked child, unless a thread of the parent was changing the list.
+  void CloseAfterFork();
 
  private:
   static constexpr size_t kOpenReplicas = 128;

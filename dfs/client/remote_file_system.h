@@ -18,6 +18,7 @@ class RemoteFileSystem final : public FileSystem {  // one for each of its funct
  public:
   explicit RemoteFileSystem(ClientOptions options) : context_(std::make_shared<ClientContext>(std::move(options))) {}
 
+  ClientContext& context() const { return *context_; }
   std::string Uri() const override;
   std::vector<net::Endpoint> NameNodes() const override;
   std::vector<std::string> OldNames() const override { return OldNamesOf(context_->options()); }
