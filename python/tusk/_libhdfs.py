@@ -8,7 +8,7 @@ import shutil
 import tempfile
 import threading
 import weakref
-from collections.abc import Iterator
+from collections.abc import Hashable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
@@ -16,6 +16,8 @@ from pathlib import Path
 _PLACES = ("lib*/libhdfs.so.0.0.0", "lib/*-linux-gnu/libhdfs.so.0.0.0", "dfs/capi/libhdfs.so")
 _lock = threading.Lock()
 _is_loaded = False
+# A forked child must not inherit the lock from a thread that it does not have.
+os.register_at_fork(before=_lock.acquire, after_in_parent=_lock.release, after_in_child=_lock.release)
 
 
 def _find_library() -> Path:
@@ -35,6 +37,17 @@ def _functions() -> ctypes.CDLL:
     library.hdfsCloseFile.argtypes = [handle, handle]
     library.hdfsDisconnect.argtypes = [handle]
     return library
+
+
+def current_settings() -> Hashable:
+    """Returns everything from which libhdfs takes the cluster, the user and the settings of a new connection."""
+    variables = frozenset((name, os.environ.get(name)) for name in os.environ if name.startswith("TUSK_") or name == "USER")
+    try:
+        file = Path(os.environ.get("TUSK_CONF", "/etc/tusk/tusk.toml")).read_bytes()
+    except OSError:
+        # libhdfs reports the error, if it needs the file.
+        file = None
+    return variables, file, os.geteuid()
 
 
 def os_error(number: int, path: str) -> OSError:

@@ -1,20 +1,33 @@
 """The DFS as a file system of fsspec, with the scheme dfs://. It needs the packages fsspec and pyarrow.
 
-This is fsspec's file system for HDFS on Tusk's libhdfs, which reads TUSK_CONF, authenticates, and follows the leading NameNode.
+This is pyarrow's file system for HDFS on Tusk's libhdfs, which reads TUSK_CONF, authenticates, and follows the leading NameNode.
 """
 
 import errno
+import functools
 import os
+import re
+from collections.abc import Hashable
 from typing import Any
 
-from fsspec.implementations.arrow import ArrowFile, HadoopFileSystem
+from fsspec.implementations.arrow import ArrowFile, ArrowFSWrapper
 from fsspec.utils import stringify_path
+from pyarrow.fs import HadoopFileSystem
 
-from tusk._libhdfs import FileCreator, loading_libhdfs, os_error
+from tusk._libhdfs import FileCreator, current_settings, loading_libhdfs, os_error
 
 _CHUNK_BYTES = 1 << 20
 # fsspec's options for buffers and caches cannot change a file.
 _BUFFER_OPTIONS = ("block_size", "cache_options", "cache_type", "seekable")
+_HOST_AND_PORT = re.compile(r"dfs://[^/]*:\d+(/|$)")
+
+
+@functools.lru_cache(maxsize=8)
+def _connect(replication: int, _settings: Hashable) -> tuple[HadoopFileSystem, FileCreator]:
+    """fsspec makes a file system for each URL that it opens. Those with equal settings share their connections and threads."""
+    with loading_libhdfs():
+        files = HadoopFileSystem("default", 0, replication=replication)
+    return files, FileCreator()
 
 
 class _Reader(ArrowFile):
@@ -47,30 +60,27 @@ class _Reader(ArrowFile):
         return b"".join(iter(lambda: self.stream.read(_CHUNK_BYTES), b""))
 
 
-class DfsFileSystem(HadoopFileSystem):
+class DfsFileSystem(ArrowFSWrapper):
     protocol = "dfs"
     # A cached instance would stay with its cluster and user after the environment has changed.
     cachable = False
 
     def __init__(self, replication: int = 0) -> None:
         """A replication of 0 stands for the setting dfs.replication."""
-        with loading_libhdfs():
-            super().__init__(replication=replication)
-        self._replication, self._creator = replication, FileCreator()
+        files, self._creator = _connect(replication, current_settings())
+        super().__init__(files)
+        self._replication = replication
 
     @classmethod
     def _strip_protocol(cls, path: Any) -> Any:
         if isinstance(path, list):
             return [*map(cls._strip_protocol, path)]
         text = stringify_path(path)
-        plain = text.removeprefix("dfs://")
-        if plain and not plain.startswith("/"):
+        # Some libraries rewrite dfs:///a/b as dfs://a/b, which can only mean /a/b.
+        plain = re.sub("^dfs://", "/", text)
+        if _HOST_AND_PORT.match(text) or (plain and not plain.startswith("/")):
             raise ValueError(f"{text} is not an absolute path in the DFS; write dfs:///PATH, and name the cluster in TUSK_CONF")
         return "/" + plain.strip("/")
-
-    @staticmethod
-    def _get_kwargs_from_urls(path: str) -> dict[str, Any]:
-        return {}
 
     def _open(self, path: str, mode: str = "rb", autocommit: bool = True, replication: int | None = None, **options: Any) -> Any:
         if mode == "rb":
@@ -110,7 +120,7 @@ class DfsFileSystem(HadoopFileSystem):
     def makedirs(self, path: str, exist_ok: bool = False) -> None:
         if not exist_ok and self.exists(path):
             raise os_error(errno.EEXIST, path)
-        super().makedirs(path)
+        super().makedirs(path, exist_ok=True)
 
     def rm(self, path: Any, recursive: bool = False, maxdepth: int | None = None) -> None:
         """The base class takes neither lists nor patterns, and ignores `maxdepth`."""

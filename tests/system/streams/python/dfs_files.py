@@ -80,7 +80,7 @@ class Files(unittest.TestCase):
 
     def test_mistakes_are_refused(self):
         self.assertRaises(PermissionError, SALES.to_csv, "dfs:///sales.csv")
-        self.assertRaisesRegex(ValueError, "dfs:///PATH", pd.read_csv, "dfs://user/ann/sales.csv")
+        self.assertRaisesRegex(ValueError, "dfs:///PATH", pd.read_csv, "dfs://namenode:8020/user/ann/sales.csv")
 
     def test_an_open_file_survives_a_failover(self):
         with fsspec.open(f"dfs://{HOME}/open", "w") as file:
