@@ -9,7 +9,9 @@
 #include <boost/beast/core/detect_ssl.hpp>
 #include <cctype>
 
+#include "common/base/clock.h"
 #include "common/base/refused_credentials.h"
+#include "common/base/time_text.h"
 #include "common/http/login.h"
 #include "common/http/stream_exchange.h"
 #include "common/http/traced_request.h"
@@ -86,12 +88,25 @@ bool IsToken(const std::string& name) {
 
 bool HasNoBody(int status) { return status == 204 || status == 304; }
 
+// Clients correct their clocks by this header (RFC 9110, section 6.6.1). Its text is made only once in a second.
+const std::string& PresentDate() {
+  thread_local int64_t formatted_s = -1;
+  thread_local std::string date;
+  const int64_t now_ms = Clock::System().WallMillis();
+  if (now_ms / 1000 != formatted_s) {
+    formatted_s = now_ms / 1000;
+    date = TimeText(now_ms, "%a, %d %b %Y %H:%M:%S GMT", true);
+  }
+  return date;
+}
+
 template <class Body>
 bhttp::response<Body> HeadOf(const Response& response, bool keep_alive, unsigned version) {
   bhttp::response<Body> wire;
   wire.version(version);
   wire.result(static_cast<unsigned>(response.status >= 200 && response.status <= 599 ? response.status : 500));
   wire.set(bhttp::field::server, "tusk");
+  wire.set(bhttp::field::date, PresentDate());
   wire.set(bhttp::field::content_type, OneLine(response.content_type));
   wire.set("X-Content-Type-Options", "nosniff");
   for (const auto& [name, value] : response.headers) {

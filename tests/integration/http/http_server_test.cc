@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include <atomic>
+#include <ctime>
 #include <future>
 #include <stdexcept>
 #include <thread>
@@ -63,6 +64,20 @@ class HttpServerTest : public testing::Test {
   std::promise<void> released_;
   std::unique_ptr<HttpServer> server_;
 };
+
+TEST_F(HttpServerTest, DatesItsAnswersAndRefusals) {
+  Start();
+  for (const char* target : {"/hello", "/missing", "/%zz"}) {
+    const time_t before = time(nullptr);
+    const std::string headers = PlainClient(server_->port()).Ask("GET", target).headers;
+    const size_t at = headers.find("\r\nDate: ");
+    ASSERT_NE(at, std::string::npos) << headers;
+    std::tm date{};
+    ASSERT_NE(strptime(headers.c_str() + at + 2, "Date: %a, %d %b %Y %H:%M:%S GMT", &date), nullptr) << headers;
+    EXPECT_GE(timegm(&date), before);
+    EXPECT_LE(timegm(&date), time(nullptr) + 1);
+  }
+}
 
 TEST_F(HttpServerTest, AnswersByTheLongestPrefix) {
   Start();
