@@ -25,9 +25,8 @@ Result<std::vector<sockaddr_in>> ResolveAll(const Endpoint& endpoint) {
   const std::unique_ptr<addrinfo, decltype(&freeaddrinfo)> owner(found, &freeaddrinfo);
   if (error != 0 || found == nullptr) {
     const std::string why = error == EAI_SYSTEM ? std::generic_category().message(errno) : gai_strerror(error);
-    return Status(
-        error == EAI_AGAIN ? Code::kUnavailable : Code::kNotFound,
-        "cannot find the address of the host \"" + endpoint.host + "\": " + why + "; check the name or use an IPv4 address");
+    return Unavailable("cannot find the address of the host \"" + endpoint.host + "\": " + why +
+                       "; check the name or use an IPv4 address");
   }
   std::vector<sockaddr_in> addresses;
   for (const addrinfo* entry = found; entry != nullptr; entry = entry->ai_next) {

@@ -12,7 +12,8 @@
 
 namespace tusk::net {
 
-// Returns at least one IPv4 address, and each once, in the resolver's order. kNotFound: no such host.
+// Returns at least one IPv4 address, and each once, in the resolver's order. Every failure is kUnavailable: callers
+// take kNotFound for the peer's own word that it lacks what they have asked for.
 Result<std::vector<sockaddr_in>> ResolveAll(const Endpoint& endpoint);
 
 }  // namespace tusk::net

@@ -64,11 +64,12 @@ Descriptor::~Descriptor() {
 }
 
 Result<Socket> ConnectLocal(const std::string& path, std::chrono::milliseconds timeout) {
-  TUSK_ASSIGN(const Address address, AddressOf(path));
+  const Result<Address> address = AddressOf(path);
+  if (!address.ok()) return Unavailable(address.status().message());
   Socket socket(::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0));
   if (!socket.valid()) return FromErrno(errno, "cannot open a socket for " + path);
   TUSK_TRY(socket.SetTimeout(timeout));  // also bounds connect, when the listener's queue is full
-  while (::connect(socket.fd(), Generic(address.address), address.length) != 0) {
+  while (::connect(socket.fd(), Generic(address->address), address->length) != 0) {
     if (errno == EINTR) continue;
     return Unavailable("cannot connect to the socket " + path + ": " + std::strerror(errno));
   }

@@ -15,7 +15,7 @@
 namespace tusk::net {
 
 // An IPv4 address as it is; a name through the system's resolver, which may block for as long as resolv.conf allows.
-// kNotFound: no such host.
+// This is the name's first address; a client tries all of ResolveAll. kUnavailable: the name does not resolve.
 Result<sockaddr_in> Resolve(const Endpoint& endpoint);
 
 bool IsLoopback(const sockaddr_in& address);     // 127.0.0.0/8

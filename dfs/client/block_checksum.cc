@@ -57,6 +57,8 @@ Result<BlockSums> OfBlock(DataConnections& connections, const LocatedBlock& loca
       last = sums.status();
     }
   }
+  // A DataNode speaks of its replica. Only the NameNode can say that the file is gone.
+  if (last.code() == Code::kNotFound) last = Unavailable(last.message());
   return last.WithContext("no replica of block " + std::to_string(located.block.id.value()) + " gives a checksum");
 }
 

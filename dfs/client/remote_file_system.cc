@@ -564,7 +564,7 @@ Result<FileChecksum> RemoteFileSystem::Checksum(const std::string& path, Checksu
     TUSK_TRY(LearnFileLength(*context_, path, &file));
     if (!file.blocks.empty() && file.blocks.back().block.length == 0) file.blocks.pop_back();
     Result<FileChecksum> checksum = ComputeChecksum(*context_, file, kind);
-    const bool may_have_moved = checksum.status().code() == Code::kUnavailable || checksum.status().code() == Code::kNotFound;
+    const bool may_have_moved = checksum.status().code() == Code::kUnavailable;
     if (!may_have_moved || attempt == kReplicaPauses.size()) return checksum;
     std::this_thread::sleep_for(kReplicaPauses[attempt]);
   }

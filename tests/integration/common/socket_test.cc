@@ -1,5 +1,6 @@
 // Blocking sockets over loopback.
 #include "common/net/socket.h"
+#include "common/net/local_socket.h"
 
 #include <gtest/gtest.h>
 #include <netinet/tcp.h>
@@ -160,9 +161,11 @@ TEST(Connecting, ToANameUsesTheResolver) {
   auto listening = Listener::Listen({"localhost", 0});
   ASSERT_TRUE(listening.ok()) << listening.status();
   EXPECT_TRUE(Socket::Connect({"localhost", listening->port()}, 2s).ok());
-  EXPECT_EQ(Socket::Connect({"no-such-host.invalid", 1}, 2s).status().code() == Code::kNotFound ||
-                Socket::Connect({"no-such-host.invalid", 1}, 2s).status().code() == Code::kUnavailable,
-            true);
+  EXPECT_EQ(Socket::Connect({"no-such-host.invalid", 1}, 2s).status().code(), Code::kUnavailable);
+}
+
+TEST(Connecting, ToASocketInAMissingDirectoryIsUnavailable) {
+  EXPECT_EQ(ConnectLocal("/no/such/directory/socket", 2s).status().code(), Code::kUnavailable);
 }
 
 TEST(Listening, OnAPortInUseSaysWhatToDo) {
