@@ -6,6 +6,7 @@
 #include "common/base/random.h"
 #include "common/http/url.h"
 #include "common/login/delegation_token.h"
+#include "common/net/host_addresses.h"
 #include "common/net/socket_address.h"
 #include "common/rpc/leader_client.h"
 #include "common/security/use_security.h"
@@ -80,8 +81,11 @@ std::string TokenFileFor(const HadoopAddresses& cluster, const net::Token& own, 
   };
   const auto add_server = [&](std::string_view kind, const net::Endpoint& server) {
     add(kind, server.ToString());
-    const auto address = net::Resolve(server);
-    if (address.ok() && net::ToText(*address) != server.ToString()) add(kind, net::ToText(*address));
+    const auto addresses = net::ResolveAll(server);
+    if (!addresses.ok()) return;
+    for (const sockaddr_in& address : *addresses) {
+      if (net::ToText(address) != server.ToString()) add(kind, net::ToText(address));
+    }
   };
   for (const net::Endpoint& namenode : cluster.namenodes) {
     add_server(login::kHdfsTokenKind, namenode);

@@ -11,8 +11,8 @@
 #include <system_error>
 
 #include "common/base/clock.h"
+#include "common/net/host_addresses.h"
 #include "common/net/socket.h"
-#include "common/net/socket_address.h"
 
 namespace tusk::cluster {
 namespace {
@@ -81,26 +81,30 @@ std::string WhyNot(const ConnectOutcome& outcome) {
 
 std::vector<ConnectOutcome> ConnectAll(const std::vector<net::Endpoint>& peers, std::chrono::milliseconds timeout) {
   std::vector<ConnectOutcome> outcomes(peers.size());
-  std::map<std::string, Result<sockaddr_in>> addresses;
+  std::map<std::string, Result<std::vector<sockaddr_in>>> addresses;
+  size_t rounds = 1;
   for (const net::Endpoint& peer : peers) {
-    if (!addresses.contains(peer.host)) addresses.emplace(peer.host, net::Resolve({peer.host, 1}));
+    if (!addresses.contains(peer.host)) addresses.emplace(peer.host, net::ResolveAll({peer.host, 1}));
+    if (const auto& found = addresses.at(peer.host); found.ok()) rounds = std::max(rounds, found->size());
   }
   for (size_t done = 0; done < peers.size(); done += kAtOnce) {
-    std::vector<Attempt> open;
-    const TimePoint end = Clock::System().Now() + timeout;
-    for (size_t i = done; i < std::min(done + kAtOnce, peers.size()); ++i) {
-      const auto& found = addresses.at(peers[i].host);
-      if (!found.ok()) {
-        outcomes[i].kind = Kind::kNoSuchHost;
-        continue;
+    // Each round tries the next address of the peers that are not open yet.
+    for (size_t round = 0; round < rounds; ++round) {
+      std::vector<Attempt> open;
+      const TimePoint end = Clock::System().Now() + timeout;
+      for (size_t i = done; i < std::min(done + kAtOnce, peers.size()); ++i) {
+        const auto& found = addresses.at(peers[i].host);
+        if (!found.ok()) outcomes[i].kind = Kind::kNoSuchHost;
+        if (!found.ok() || round >= found->size() || outcomes[i].kind == Kind::kOpen) continue;
+        sockaddr_in address = (*found)[round];
+        address.sin_port = htons(peers[i].port);
+        std::array<char, INET_ADDRSTRLEN> text{};
+        outcomes[i] = ConnectOutcome();
+        outcomes[i].address = ::inet_ntop(AF_INET, &address.sin_addr, text.data(), text.size());
+        Begin(address, &outcomes[i], &open);
       }
-      sockaddr_in address = *found;
-      address.sin_port = htons(peers[i].port);
-      std::array<char, INET_ADDRSTRLEN> text{};
-      outcomes[i].address = ::inet_ntop(AF_INET, &address.sin_addr, text.data(), text.size());
-      Begin(address, &outcomes[i], &open);
+      Await(&open, end);
     }
-    Await(&open, end);
   }
   return outcomes;
 }

@@ -1,6 +1,6 @@
 // Opens connections to many ports at once, and tells of each how long it took or why it failed. Nothing is sent over them.
 //
-// Thread: any; blocks at most `timeout`, and for as long as the resolver takes.
+// Thread: any; blocks at most `timeout` for each address of a name, and for as long as the resolver takes.
 #pragma once
 
 #include <chrono>

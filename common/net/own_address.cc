@@ -6,6 +6,7 @@
 #include <system_error>
 
 #include "common/base/try.h"
+#include "common/net/host_addresses.h"
 #include "common/net/local_socket.h"
 #include "common/net/socket_address.h"
 
@@ -23,17 +24,21 @@ bool IsLocalHost(const std::string& host) {
 }  // namespace
 
 Result<std::string> OwnAddressTowards(const Endpoint& peer) {
-  TUSK_ASSIGN(const sockaddr_in there, Resolve(peer));
-  const Descriptor datagrams(::socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0));
-  sockaddr_in here{};
-  socklen_t length = sizeof(here);
-  if (!datagrams.valid() || ::connect(datagrams.fd(), reinterpret_cast<const sockaddr*>(&there), sizeof(there)) != 0 ||
-      ::getsockname(datagrams.fd(), reinterpret_cast<sockaddr*>(&here), &length) != 0) {
-    return Unavailable("cannot tell which address of this machine " + peer.ToString() +
-                       " sees: " + std::generic_category().message(errno) + "; is the network up?");
+  TUSK_ASSIGN(const std::vector<sockaddr_in> addresses, ResolveAll(peer));
+  int error = 0;
+  for (const sockaddr_in& there : addresses) {
+    const Descriptor datagrams(::socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0));
+    sockaddr_in here{};
+    socklen_t length = sizeof(here);
+    if (datagrams.valid() && ::connect(datagrams.fd(), reinterpret_cast<const sockaddr*>(&there), sizeof(there)) == 0 &&
+        ::getsockname(datagrams.fd(), reinterpret_cast<sockaddr*>(&here), &length) == 0) {
+      const std::string text = ToText(here);
+      return text.substr(0, text.find(':'));
+    }
+    error = errno;
   }
-  const std::string text = ToText(here);
-  return text.substr(0, text.find(':'));
+  return Unavailable("cannot tell which address of this machine " + peer.ToString() +
+                     " sees: " + std::generic_category().message(error) + "; is the network up?");
 }
 
 Result<Endpoint> FindOwnEndpoint(const std::vector<Endpoint>& masters, const std::string& own, std::string_view own_setting) {

@@ -80,7 +80,7 @@ int AwaitConnect(int fd, TimePoint end) {
 // Each address gets an equal share of the time that is left, so that a machine that is down does not use up all of it.
 Result<Socket> ConnectToAnyAddress(const Endpoint& peer, TimePoint end, const SocketOptions& options) {
   TUSK_ASSIGN(const std::vector<sockaddr_in> addresses, ResolveAll(peer));
-  int error = 0;
+  int failure = ECONNREFUSED;
   auto untried = std::ssize(addresses);
   for (const sockaddr_in& address : addresses) {
     Socket attempt(socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0));
@@ -88,11 +88,13 @@ Result<Socket> ConnectToAnyAddress(const Endpoint& peer, TimePoint end, const So
     ApplyOptions(attempt.fd(), options, IsLoopback(address));
     const TimePoint now = Clock::System().Now();
     const TimePoint own_end = now + (end - now) / untried--;
-    error = connect(attempt.fd(), reinterpret_cast<const sockaddr*>(&address), sizeof(address)) == 0 ? 0 : errno;
+    int error = connect(attempt.fd(), reinterpret_cast<const sockaddr*>(&address), sizeof(address)) == 0 ? 0 : errno;
     if (error == EINPROGRESS || error == EINTR) error = AwaitConnect(attempt.fd(), own_end);
     if (error == 0) return attempt;
+    // A refusal shows that the peer has ended only if all of its addresses refuse.
+    if (error != ECONNREFUSED) failure = error;
   }
-  return ConnectError(peer, error);
+  return ConnectError(peer, failure);
 }
 
 // One record for several short parts: each costs a frame, a system call and the peer's wakeup.

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <boost/asio/as_tuple.hpp>
 #include <boost/asio/ip/address_v4.hpp>
+#include <cerrno>
+#include <vector>
 
 #include "common/base/try.h"
 #include "common/net/socket_address.h"
@@ -15,6 +17,58 @@ namespace {
 
 // A peer that nobody has called for so long is forgotten, with what was known about it.
 constexpr std::chrono::minutes kForgetPeerAfter{10};
+
+// A name's lookup, or the connect to one address. It is shared with the timer's handler, which may run after the step has ended.
+struct ConnectStep {
+  explicit ConnectStep(asio::io_context& context) : socket(context.get_executor()), resolver(context), timer(context) {}
+  TcpSocket socket;
+  asio::ip::tcp::resolver resolver;
+  asio::steady_timer timer;
+  bool timed_out = false;
+};
+
+std::shared_ptr<ConnectStep> BeginConnectStep(asio::io_context& context, Duration timeout) {
+  auto step = std::make_shared<ConnectStep>(context);
+  step->timer.expires_after(timeout);
+  step->timer.async_wait([step](const boost::system::error_code& error) {
+    if (error) return;
+    step->timed_out = true;
+    boost::system::error_code ignored;
+    step->resolver.cancel();
+    step->socket.close(ignored);
+  });
+  return step;
+}
+
+Task<Result<std::vector<asio::ip::address_v4>>> ResolvePeer(asio::io_context* context, net::Endpoint peer, Duration timeout) {
+  std::vector<asio::ip::address_v4> addresses;
+  boost::system::error_code is_name;
+  const asio::ip::address_v4 numeric = asio::ip::make_address_v4(peer.host, is_name);
+  if (!is_name) {
+    addresses.push_back(numeric);
+    co_return addresses;
+  }
+  const std::shared_ptr<ConnectStep> step = BeginConnectStep(*context, timeout);
+  const auto [failed, found] = co_await step->resolver.async_resolve(asio::ip::tcp::v4(), peer.host, std::to_string(peer.port),
+                                                                     asio::as_tuple(asio::use_awaitable));
+  step->timer.cancel();
+  if (failed || found.empty()) {
+    co_return Unavailable("cannot find the address of the host \"" + peer.host + "\": " + failed.message() +
+                          "; check the name or use an IPv4 address");
+  }
+  for (const auto& entry : found) addresses.push_back(entry.endpoint().address().to_v4());
+  co_return addresses;
+}
+
+// Returns 0 or an errno.
+Task<int> ConnectToAddress(std::shared_ptr<ConnectStep> step, asio::ip::tcp::endpoint address, net::SocketOptions options) {
+  boost::system::error_code error;
+  step->socket.open(asio::ip::tcp::v4(), error);
+  if (error) co_return error.value();
+  net::ApplyOptions(step->socket.native_handle(), options, address.address().is_loopback());
+  const auto [failed] = co_await step->socket.async_connect(address, asio::as_tuple(asio::use_awaitable));
+  co_return step->timed_out ? ETIMEDOUT : failed.value();
+}
 
 }  // namespace
 
@@ -69,49 +123,21 @@ Task<void> Client::Impl::Connect(std::shared_ptr<Impl> self, std::shared_ptr<Cha
   self->EndConnect(*channel, OkStatus());
 }
 
+// Each address gets an equal share of the time that is left, so that a machine that is down does not use up all of it.
 Task<Result<TcpSocket>> Client::Impl::OpenSocket(std::shared_ptr<Impl> self, net::Endpoint peer) {
-  // Shared with the timer's handler, which may run after this coroutine has ended.
-  struct Attempt {
-    Attempt(asio::io_context& context) : socket(context.get_executor()), resolver(context), timer(context) {}
-    TcpSocket socket;
-    asio::ip::tcp::resolver resolver;
-    asio::steady_timer timer;
-    bool timed_out = false;
-  };
-  const auto attempt = std::make_shared<Attempt>(self->loop.context());
-  attempt->timer.expires_after(self->options.connect_timeout);
-  attempt->timer.async_wait([attempt](const boost::system::error_code& error) {
-    if (error) return;
-    attempt->timed_out = true;
-    boost::system::error_code ignored;
-    attempt->resolver.cancel();
-    attempt->socket.close(ignored);
-  });
-
-  boost::system::error_code error;
-  auto address = asio::ip::make_address_v4(peer.host, error);
-  if (error) {
-    const auto [failed, found] = co_await attempt->resolver.async_resolve(
-        asio::ip::tcp::v4(), peer.host, std::to_string(peer.port), asio::as_tuple(asio::use_awaitable));
-    if (failed || found.empty()) {
-      attempt->timer.cancel();
-      co_return Unavailable("cannot find the address of the host \"" + peer.host + "\": " + failed.message() +
-                            "; check the name or use an IPv4 address");
-    }
-    address = found.begin()->endpoint().address().to_v4();
+  const TimePoint end = Clock::System().Now() + self->options.connect_timeout;
+  const auto addresses = co_await ResolvePeer(&self->loop.context(), peer, self->options.connect_timeout);
+  if (!addresses.ok()) co_return addresses.status();
+  int error = ECANCELED;
+  for (size_t i = 0; i < addresses->size() && !self->shut; ++i) {
+    const Duration share = (end - Clock::System().Now()) / static_cast<int64_t>(addresses->size() - i);
+    const std::shared_ptr<ConnectStep> step = BeginConnectStep(self->loop.context(), share);
+    const asio::ip::tcp::endpoint address((*addresses)[i], peer.port);
+    error = co_await ConnectToAddress(step, address, self->options.socket);
+    step->timer.cancel();
+    if (error == 0) co_return std::move(step->socket);
   }
-  error = boost::system::error_code();
-  if (!attempt->timed_out) attempt->socket.open(asio::ip::tcp::v4(), error);
-  if (!error && !attempt->timed_out) {
-    net::ApplyOptions(attempt->socket.native_handle(), self->options.socket, address.is_loopback());
-    const auto [failed] =
-        co_await attempt->socket.async_connect(asio::ip::tcp::endpoint(address, peer.port), asio::as_tuple(asio::use_awaitable));
-    error = failed;
-  }
-  attempt->timer.cancel();
-  if (attempt->timed_out) co_return net::ConnectError(peer, ETIMEDOUT);
-  if (error) co_return net::ConnectError(peer, error.value());
-  co_return std::move(attempt->socket);
+  co_return net::ConnectError(peer, error);
 }
 
 void Client::Impl::EndConnect(Channel& channel, const Status& status) {
