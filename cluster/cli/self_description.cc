@@ -92,7 +92,10 @@ int WriteManual(const std::vector<Command>& commands, const Arguments& arguments
   }
   for (const ManualPage& page : pages) {
     const std::string path = arguments[0] + "/" + page.name + "." + std::to_string(page.section);
-    if (!(std::ofstream(path) << page.text).flush()) return cli::Fail("tusk manual", FromErrno(errno, "cannot write " + path));
+    std::ofstream file(path);
+    file << page.text;
+    file.close();
+    if (!file) return cli::Fail("tusk manual", FromErrno(errno, "cannot write " + path));
   }
   return cli::kExitOk;
 }

@@ -41,6 +41,7 @@
 #include "common/base/version.h"
 #include "common/cli/command_line.h"
 #include "common/cli/command_tree.h"
+#include "common/cli/finish_output.h"
 #include "common/cli/terminal_output.h"
 #include "common/cli/tree_json.h"
 #include "common/config/config.h"
@@ -448,7 +449,7 @@ int RunTusk(const std::vector<std::string>& arguments, const std::vector<std::st
   if (name == "sql" || name == "hive" || name == "load" || IsDatabaseTool(name))
     return RunSqlClient(name, *options, options->rest);
   if (name == "pig" || name == "mahout") return RunOwnProgram(name, *options, options->rest);
-  return Run(*command, *options, hadoop_files);
+  return cli::FinishOutput("tusk " + name, Run(*command, *options, hadoop_files));
 }
 
 }  // namespace tusk::cluster

@@ -1,5 +1,6 @@
 tusk_library(common_storage
   SOURCES
+    check_close.cc
     disk.cc
     durable_names_env.cc
     forgetful_disk.cc

@@ -10,6 +10,7 @@
 #include "common/base/try.h"
 #include "common/cli/interrupt.h"
 #include "common/http/url.h"
+#include "common/storage/check_close.h"
 #include "dfs/protocol/user_path.h"
 
 namespace tusk::dfs::shell {
@@ -54,7 +55,7 @@ Status ReadInOrder(int fd, const std::string& path, const Sink& sink) {
 Status WriteInOrder(const std::string& path, const std::function<Status(const Sink&)>& source) {
   const Descriptor device(path, O_WRONLY);
   if (device.fd() < 0) return LocalWriteError(FromErrno(errno, "open"), path);
-  return source([&](std::span<const std::byte> bytes) -> Status {
+  const Status written = source([&](std::span<const std::byte> bytes) -> Status {
     while (!bytes.empty()) {
       const ssize_t count = ::write(device.fd(), bytes.data(), bytes.size());
       if (count < 0 && errno != EINTR) return LocalWriteError(FromErrno(errno, "write"), path);
@@ -62,6 +63,7 @@ Status WriteInOrder(const std::string& path, const std::function<Status(const Si
     }
     return OkStatus();
   });
+  return written.ok() ? LocalWriteError(storage::CheckClose(device.fd(), path), path) : written;
 }
 
 // Where symlinks lead, also to what is still to be made.
@@ -133,7 +135,7 @@ Status WriteLocalFile(const std::string& given, const std::function<Status(const
     offset += bytes.size();
     return OkStatus();
   });
-  if (status.ok() && how.durable) status = LocalWriteError((*file)->Sync(), path);
+  if (status.ok()) status = LocalWriteError(how.durable ? (*file)->Sync() : storage::CheckClose(**file), path);
   if (status.ok()) status = LocalWriteError(how.disk.Rename(copying, path), path);
   if (status.ok()) return how.durable ? LocalWriteError(how.disk.SyncDirectory(storage::ParentPath(path)), path) : status;
   const Status removed = how.disk.Remove(copying);

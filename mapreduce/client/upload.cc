@@ -10,6 +10,7 @@
 
 #include "common/base/random.h"
 #include "common/base/try.h"
+#include "common/storage/check_close.h"
 #include "common/storage/disk.h"
 #include "mapreduce/client/known_digest.h"
 #include "mapreduce/client/staging_layout.h"
@@ -148,11 +149,12 @@ Result<UploadedBinary> UploadDfsFile(dfs::FileSystem& fs, const std::string& pat
 Status DownloadFile(dfs::FileSystem& fs, const std::string& path, const std::string& local) {
   TUSK_ASSIGN(const auto file, storage::Disk::Posix().Open(local, storage::OpenMode::kTruncate));
   uint64_t offset = 0;
-  return ForEachDfsPiece(fs, path, [&](std::span<const std::byte> bytes) {
+  const Status copied = ForEachDfsPiece(fs, path, [&](std::span<const std::byte> bytes) {
     TUSK_TRY(file->WriteAt(offset, bytes));
     offset += bytes.size();
     return OkStatus();
   });
+  return copied.ok() ? storage::CheckClose(*file) : copied;
 }
 
 Status NotAFileToSend(const std::string& path) {

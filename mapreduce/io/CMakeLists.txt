@@ -3,5 +3,5 @@ tusk_library(mapreduce_io
     sequence_encoder.cc sequence_reader.cc side_data.cc side_data_version.cc split_files.cc split_group.cc split_pile.cc
     split_source.cc splits.cc whole_file_reader.cc
   ALONE avro_files.cc  # so that only programs that use Avro link it
-  DEPS tusk::common_avro tusk::common_base tusk::common_compress tusk::common_config tusk::common_seqfile tusk::dfs_client tusk::mapreduce_api
+  DEPS tusk::common_avro tusk::common_base tusk::common_compress tusk::common_config tusk::common_seqfile tusk::common_storage tusk::dfs_client tusk::mapreduce_api
        tusk::mapreduce_protocol)

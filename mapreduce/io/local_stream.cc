@@ -1,6 +1,7 @@
 #include "mapreduce/io/local_stream.h"
 
 #include "common/base/try.h"
+#include "common/storage/check_close.h"
 
 namespace tusk::mr {
 namespace {
@@ -22,7 +23,7 @@ class LocalOutput final : public dfs::OutputStream {
   }
   Status Flush() override { return OkStatus(); }
   Status Sync() override { return file_->Sync(); }
-  Status Close() override { return OkStatus(); }
+  Status Close() override { return storage::CheckClose(*file_); }
   uint64_t position() const override { return position_; }
   const dfs::FileStatus& file() const override { return status_; }
 

@@ -39,6 +39,7 @@ class LocalFileOutput final : public dfs::OutputStream {
   Status Sync() override { return stream_->Sync(); }
   Status Close() override {
     if (durable_) TUSK_TRY(Sync());
+    TUSK_TRY(stream_->Close());
     return finish_();
   }
   uint64_t position() const override { return stream_->position(); }

@@ -4,6 +4,7 @@
 
 #include "common/base/byte_codec.h"
 #include "common/base/try.h"
+#include "common/storage/check_close.h"
 #include "mapreduce/client/job_spec_bytes.h"
 #include "mapreduce/host/forked_work.h"
 #include "mapreduce/task/job_spec.h"
@@ -18,7 +19,8 @@ constexpr uint64_t kMaxLocalRequestBytes = uint64_t{1} << 30;
 // Nothing is synced, because the files end with the run.
 Status WriteRunFile(const std::string& path, std::string_view bytes) {
   TUSK_ASSIGN(const auto file, storage::Disk::Posix().Open(path, storage::OpenMode::kTruncate));
-  return file->WriteAt(0, std::as_bytes(std::span(bytes)));
+  TUSK_TRY(file->WriteAt(0, std::as_bytes(std::span(bytes))));
+  return storage::CheckClose(*file);
 }
 
 Result<std::string> ReadRunFile(const std::string& path) {

@@ -84,7 +84,8 @@ Result<uint64_t> BinaryCache::Download(dfs::FileSystem& fs, const std::string& d
   }
   // The mode given to open is cut by the umask; closed before it is executed, or the kernel answers "text file busy".
   if (status.ok() && ::fchmod(fd, 0555) != 0) status = FromErrno(errno, "cannot make " + partial + " executable");
-  ::close(fd);
+  const bool is_closed = ::close(fd) == 0;
+  if (status.ok() && !is_closed) status = FromErrno(errno, "cannot write " + partial);
   if (status.ok()) {
     const std::string found = sha.HexDigest();
     if (found != digest) status = Corruption("its sha256 is " + found + ", the job says " + digest);

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "common/net/local_socket.h"
+#include "common/storage/check_close.h"
 #include "mapreduce/protocol/ids.h"
 
 namespace tusk::mr::tasktracker {
@@ -80,7 +81,7 @@ Status WriteOwnerFile(const std::string& path, const std::string& user) {
   ::unlink(path.c_str());
   const net::Descriptor file(::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600));
   const bool written = file.valid() && ::write(file.fd(), user.data(), user.size()) == static_cast<ssize_t>(user.size());
-  return written ? OkStatus() : FromErrno(errno, "cannot write " + path);
+  return written ? storage::CheckClose(file.fd(), path) : FromErrno(errno, "cannot write " + path);
 }
 
 }  // namespace

@@ -196,7 +196,10 @@ class StepRunner {
 
   Status WriteLocalFile(const std::string& name, const std::string& bytes) const {
     TUSK_ASSIGN(const std::string path, LocalPathOf(name));
-    if (!(std::ofstream(path, std::ios::binary) << bytes).flush()) return IoError("cannot write " + path + "; is the disk full?");
+    std::ofstream file(path, std::ios::binary);
+    file << bytes;
+    file.close();
+    if (!file) return IoError("cannot write " + path + "; is the disk full?");
     MakeExecutable(path);
     return OkStatus();
   }

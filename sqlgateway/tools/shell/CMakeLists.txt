@@ -14,4 +14,4 @@ tusk_library(sqlgateway_shell
           load_command.cc load_headings.cc statement_help.cc statement_progress.cc statement_runner.cc
   DEPS tusk::sqlgateway_protocol tusk::sqlgateway_hive tusk::sqlgateway_shell_text tusk::common_cli tusk::common_config tusk::common_postgres tusk::common_security PkgConfig::libpq PkgConfig::libedit tusk::common_process
        tusk::common_storage tusk::dfs_client tusk::common_login tusk::sqlgateway_files tusk::sqlgateway_metastore)
-tusk_binary(tusk_sql SOURCES main.cc DEPS tusk::sqlgateway_shell)
+tusk_binary(tusk_sql SOURCES main.cc DEPS tusk::common_cli tusk::sqlgateway_shell)

@@ -43,7 +43,9 @@ Result<std::optional<SourceText>> ReadMainScript(const PigFlags& flags, ScriptRe
 int WriteSubstituted(const SourceText& script) {
   const std::string path = script.file() + ".substituted";
   std::ofstream file(path);
-  if (!(file << script.text()).flush()) return FailWith(kPigIoFailed, FromErrno(errno, "cannot write " + path));
+  file << script.text();
+  file.close();
+  if (!file) return FailWith(kPigIoFailed, FromErrno(errno, "cannot write " + path));
   std::fprintf(stderr, "Dry run completed. Substituted pig script is at %s\n", path.c_str());
   return kPigSucceeded;
 }

@@ -8,6 +8,7 @@
 #include <duckdb/main/extension/extension_loader.hpp>
 #include <duckdb/parser/parsed_data/copy_info.hpp>
 #include "common/base/try.h"
+#include "common/storage/check_close.h"
 #include "common/storage/disk.h"
 #include "common/text/hex.h"
 #include "sqlgateway/execution/engine/functions/scalar_functions.h"
@@ -53,6 +54,7 @@ Status DownloadCommandFile(dfs::FileSystem& files, const std::string& path, cons
     TUSK_TRY(out->WriteAt(offset, std::span(buffer).first(read)));
     offset += read;
   }
+  TUSK_TRY(storage::CheckClose(*out));
   std::filesystem::permissions(local, std::filesystem::perms::owner_all, error);
   return error ? FromErrno(error.value(), "cannot make " + local.string() + " executable") : OkStatus();
 }
