@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cerrno>
 
+#include "common/base/local_failure.h"
 #include "common/base/try.h"
 #include "common/s3/settings.h"
 #include "common/storage/disk.h"
@@ -69,8 +70,9 @@ Result<Account> ParseCredentials(std::string_view text, std::string_view profile
 }
 
 Result<Account> ReadKeys(const std::string& credentials_file, std::string_view profile) {
-  TUSK_ASSIGN(const std::string text, ReadCredentialsFile(credentials_file));
-  Result<Account> keys = ParseCredentials(text, profile);
+  const Result<std::string> text = ReadCredentialsFile(credentials_file);
+  TUSK_TRY(AsLocalFailure(text.status()));
+  Result<Account> keys = ParseCredentials(*text, profile);
   TUSK_TRY(keys.status().WithContext("cannot use " + credentials_file));
   return keys;
 }

@@ -8,6 +8,7 @@
 #include <cerrno>
 
 #include <mutex>
+#include "common/base/local_failure.h"
 #include "common/base/login_name.h"
 #include "common/base/try.h"
 #include "common/net/admission.h"
@@ -16,6 +17,7 @@
 #include "common/net/token_state.h"
 #include "common/net/wire_security.h"
 #include "common/security/settings.h"
+#include "common/storage/check_close.h"
 
 namespace tusk::security {
 namespace {
@@ -98,7 +100,7 @@ Result<std::string> ReadSecretFile(const SettingInfo& setting, const std::string
     return Status(Code::kPermissionDenied,
                   what + " is not yours to read; ask for a token, and name its file with security.token_file");
   }
-  if (!file.valid()) return FromErrno(errno, what + " cannot be opened");
+  if (!file.valid()) return AsLocalFailure(FromErrno(errno, what + " cannot be opened"));
   struct stat facts {};
   if (::fstat(file.fd(), &facts) != 0) return FromErrno(errno, what + " cannot be looked at");
   if (!S_ISREG(facts.st_mode)) return InvalidArgument(what + " is no file");
@@ -170,6 +172,7 @@ Status WriteSecretFile(const std::string& path, const std::string& text) {
   if (!file.valid()) return FromErrno(errno, "cannot make the file " + written);
   if (::write(file.fd(), text.data(), text.size()) != static_cast<ssize_t>(text.size()))
     return FromErrno(errno, "cannot write to " + written);
+  TUSK_TRY(storage::CheckClose(file.fd(), written));
   if (::rename(written.c_str(), path.c_str()) != 0) return FromErrno(errno, "cannot rename " + written + " to " + path);
   return OkStatus();
 }

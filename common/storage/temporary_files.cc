@@ -11,6 +11,8 @@
 #include <filesystem>
 #include <utility>
 
+#include "common/base/local_failure.h"
+
 namespace tusk::storage {
 namespace {
 
@@ -38,7 +40,7 @@ int OpenUnnamedFileIn(const std::string& parent) {
 }
 
 Status CannotMakeTemporary(int error, const char* what, const std::string& parent) {
-  const Status failure = FromErrno(error, std::string("cannot make a temporary ") + what + " in " + parent);
+  const Status failure = AsLocalFailure(FromErrno(error, std::string("cannot make a temporary ") + what + " in " + parent));
   return parent == TemporaryParent() ? failure.WithMessage(failure.message() + kTemporaryAdvice) : failure;
 }
 

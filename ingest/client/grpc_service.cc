@@ -7,6 +7,7 @@
 #include <set>
 #include <thread>
 
+#include "common/base/local_failure.h"
 #include "common/base/try.h"
 #include "common/storage/disk.h"
 #include "ingest/client/grpc_messages.h"
@@ -224,8 +225,9 @@ Result<IngestClient> IngestClient::Connect(const IngestOptions& options) {
   if (options.token && !options.tls) return InvalidArgument("tokens travel in TLS only; set IngestOptions::tls");
   std::string authorities;
   for (const std::string& file : options.authorities) {
-    TUSK_ASSIGN(const std::string text, storage::ReadFile(storage::Disk::Posix(), file));
-    authorities += text + "\n";
+    const Result<std::string> text = storage::ReadFile(storage::Disk::Posix(), file);
+    TUSK_TRY(AsLocalFailure(text.status()));
+    authorities += *text + "\n";
   }
   return IngestClient(std::make_shared<client::GrpcService>(options, std::move(authorities)), options.timeout);
 }

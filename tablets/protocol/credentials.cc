@@ -1,5 +1,6 @@
 #include "tablets/protocol/credentials.h"
 
+#include "common/base/local_failure.h"
 #include "common/base/login_name.h"
 #include "common/base/try.h"
 #include "common/net/wire_security.h"
@@ -33,7 +34,7 @@ Result<Credentials> Credentials::FromConfig(const config::Config& config, const 
     return InvalidArgument("cannot verify the tablet servers' certificate; set security.authorities to a copy of authority.pem");
   }
   auto authorities = storage::ReadFile(storage::Disk::Posix(), file);
-  TUSK_TRY(authorities.status().WithContext("security.authorities"));
+  TUSK_TRY(AsLocalFailure(authorities.status()).WithContext("security.authorities"));
   credentials.authorities = std::move(*authorities);
   return credentials;
 }

@@ -71,7 +71,7 @@ TEST_F(ClientCredentials, ThoseThatTheProgramHasChosenStay) {
 }
 
 TEST_F(ClientCredentials, AMissingFileIsAnErrorAndNotAPlainConnection) {
-  EXPECT_EQ(UseClientCredentials(WithTokenFile("/nonexistent/token")).code(), Code::kNotFound);
+  EXPECT_EQ(UseClientCredentials(WithTokenFile("/nonexistent/token")).code(), Code::kIoError);
   EXPECT_EQ(UseClientCredentials(WithTokenFile("")), OkStatus());
   EXPECT_EQ(net::WireSecurity::InUse(), nullptr);
 }

@@ -41,7 +41,7 @@ TEST(TemporaryFiles, LieWhereTmpdirSaysAndAnErrorNamesIt) {
   EXPECT_EQ(std::filesystem::read_symlink("/proc/self/fd/" + std::to_string(::fileno(stream))).parent_path(), parent);
   EXPECT_TRUE(std::filesystem::is_empty(parent));
   std::fclose(stream);
-  EXPECT_EQ(failure.code(), Code::kNotFound);
+  EXPECT_EQ(failure.code(), Code::kIoError);
   EXPECT_NE(failure.message().find(parent + "/missing"), std::string::npos) << failure;
 }
 
