@@ -24,7 +24,7 @@ class Mode(enum.StrEnum):
     ONCE = "once"
     # The call and its retries fail while everything else works, as with one unreadable file.
     REPEATEDLY = "repeatedly"
-    # The call fails, and so do all later calls to the same store: the NameNode, the DataNodes or the local disk.
+    # The call fails, and so do all later calls to the same store: the NameNode, the DataNodes, the resolver or the local disk.
     PERMANENTLY = "permanently"
     # A change of the DFS takes effect, but its caller gets an error.
     UNANSWERED = "unanswered"
@@ -39,7 +39,7 @@ class Call:
     @property
     def store(self):
         prefix = self.kind.partition("_")[0]
-        return prefix if prefix in ("disk", "block") else "namenode"
+        return prefix if prefix in ("disk", "block", "name") else "namenode"
 
     @property
     def signature(self):
@@ -49,7 +49,7 @@ class Call:
 
     @property
     def modes(self):
-        changes_dfs = self.store != "disk" and self.kind not in READS
+        changes_dfs = self.store in ("namenode", "block") and self.kind not in READS
         return [mode for mode in Mode if mode != Mode.UNANSWERED or changes_dfs]
 
 

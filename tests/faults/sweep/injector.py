@@ -10,6 +10,7 @@ from pathlib import Path
 
 import messages
 from calls import Call, Verdict
+from unsynced import UnsyncedBytes, lose_bytes
 
 NAMENODE_PORT = 8020
 MAX_QUESTION_BYTES = 16384
@@ -29,7 +30,8 @@ class Injector:
         library = root / "intercept.so"
         subprocess.run(["cc", "-shared", "-fPIC", "-o", library, Path(__file__).with_name("intercept.c")], check=True)
         self.environment = {"LD_PRELOAD": str(library), "SWEEP_ROOT": str(root)}
-        self.host = namenode_host
+        self.root, self.host = root, namenode_host
+        self.unsynced = UnsyncedBytes()
         self.plan = None
         self.lock = threading.Lock()
         self.proxies = {}
@@ -44,6 +46,7 @@ class Injector:
 
     @contextlib.contextmanager
     def following(self, plan):
+        self.unsynced = UnsyncedBytes()
         self.plan = plan
         try:
             yield
@@ -69,7 +72,23 @@ class Injector:
         if kind == "block_request":
             kind, block = messages.decode_block_request(subject)
             return self.decide(Call(program, kind, "" if kind == "block_write" else self.block_paths.get(block, "")))
-        return self.decide(Call(program, kind, subject.decode()))
+        call = Call(program, kind, subject.decode())
+        path = self.root / call.subject.lstrip("/")
+        if kind == "disk_close":
+            return self.close_file(call, path)
+        verdict = self.decide(call)
+        if kind == "disk_write":
+            self.unsynced.note_write(path)
+        elif kind == "disk_sync" and verdict == Verdict.PASS:
+            self.unsynced.take_safe_size(path)
+        return verdict
+
+    def close_file(self, call, path):
+        safe_size = self.unsynced.take_safe_size(path)
+        verdict = Verdict.PASS if safe_size is None else self.decide(call)
+        if verdict != Verdict.PASS:
+            lose_bytes(path, safe_size)
+        return verdict
 
     def proxy_port(self, program):
         """Each program has a port of its own, by which the proxy knows who calls."""

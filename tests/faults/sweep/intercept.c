@@ -1,4 +1,4 @@
-// For LD_PRELOAD in a test cluster: before a call to the DFS or to a local file, asks injector.py what shall become of the call.
+// For LD_PRELOAD in a test cluster: before a call to the DFS, the resolver or a local file, asks injector.py what shall become of the call.
 //
 // SWEEP_ROOT is the directory with the injector's socket, and only files below it are intercepted. A question is one message on a
 // connection of its own, which is safe across threads and forks: the program, the call and its subject, with a NUL between them.
@@ -10,6 +10,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
+#include <netdb.h>
 #include <stdarg.h>
 #include <stdbool.h>
 #include <stdio.h>
@@ -60,7 +61,7 @@ static int Ask(const char* call, const void* subject, size_t bytes) {
   if (syscall(SYS_connect, fd, &address, sizeof address) == 0 && syscall(SYS_sendmsg, fd, &question, MSG_NOSIGNAL) > 0) {
     TEMP_FAILURE_RETRY(recv(fd, &answer, sizeof answer, 0));
   }
-  close(fd);
+  syscall(SYS_close, fd);
   errno = saved_errno;
   return answer;
 }
@@ -77,6 +78,18 @@ int connect(int fd, __CONST_SOCKADDR_ARG address, socklen_t length) {
   struct sockaddr_in proxy = *peer;
   proxy.sin_port = htons(Ask("proxy", "", 0));
   return REAL(connect)(fd, &proxy, length);
+}
+
+// The name ROLE.ADDRESS.test has that address, also for the programs that are left alone. No server is asked about it.
+int getaddrinfo(const char* name, const char* port, const struct addrinfo* hints, struct addrinfo** found) {
+  char address[INET_ADDRSTRLEN + 1];
+  int end = 0;
+  if (name == NULL || sscanf(name, "%*[a-z].%16[0-9.]test%n", address, &end) != 1 || end == 0 || name[end] != '\0') {
+    return REAL(getaddrinfo)(name, port, hints, found);
+  }
+  if (*root && Ask("name_lookup", name, strlen(name)) != kPass) return EAI_NONAME;
+  address[strlen(address) - 1] = '\0';
+  return REAL(getaddrinfo)(address, port, hints, found);
 }
 
 static bool LeadsToDataNode(int fd) {
@@ -167,6 +180,24 @@ int open(const char* path, int flags, ...) {
   return AskAboutPath("disk_open", path) == kPass ? REAL(open)(path, flags, mode) : FailWith(EIO);
 }
 int open64(const char* path, int flags, ...) __attribute__((alias("open")));
+
+// Only the close of a file with unsynced bytes can fail, and the injector then takes these bytes away.
+static bool FailsToClose(int fd) {
+  return *root && (fcntl(fd, F_GETFL) & O_ACCMODE) != O_RDONLY && AskAboutDescriptor("disk_close", fd) == kFail;
+}
+
+int close(int fd) {
+  const bool fails = FailsToClose(fd);
+  const int result = syscall(SYS_close, fd);
+  return fails ? FailWith(EIO) : result;
+}
+
+// The file streams of C++ write with write, but close with this.
+int fclose(FILE* file) {
+  const bool fails = FailsToClose(fileno(file));
+  const int result = REAL(fclose)(file);
+  return fails ? FailWith(EIO) : result;
+}
 
 // No machine loses power in this test, so a sync that passes need not wait for the disk.
 int fsync(int fd) { return AskAboutDescriptor("disk_sync", fd) == kFail ? FailWith(EIO) : 0; }

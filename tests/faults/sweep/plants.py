@@ -15,6 +15,7 @@ class Plant(NamedTuple):
 PLANTS = (
     Plant("backup/take", r"disk_write .*manifest", "a failed write of the manifest is ignored"),
     Plant("shell/read", r" list .*/tree$", "a pattern ends at a page that cannot be listed"),
+    Plant("shell/merge", r"disk_close", "an error of close is ignored"),
     Plant("shell/move-from-local", r"disk_read", "a failed local read is the end of the file"),
     Plant("distcp/update", r" list .*/from/tree/sub", "a source directory that cannot be listed is empty"),
     Plant("jobs/word-count", r"jobtracker publish", "a failure to publish the output is ignored"),

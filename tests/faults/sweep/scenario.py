@@ -149,7 +149,8 @@ class Scenario:
         return self.run("tusk", *words, **options)
 
     def dfs(self, *words, **options):
-        return self.tusk("dfs", *words, **options)
+        """The shell knows the NameNode by a name, so that its look-up can fail."""
+        return self.tusk("dfs", *words, env={"TUSK_DFS_NAMENODE_ADDRESS": f"namenode.{self.cluster.subnet}.251.test:8020"}, **options)
 
     def sql(self, *statements):
         """Returns the rows. The schema of the trial's name comes first in the search path."""
