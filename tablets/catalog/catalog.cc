@@ -22,6 +22,8 @@ void AddEmptyTablet(const std::string& table, const KeyRange& range, Transaction
   transaction->Create(Below(kTabletsPath, tablet), record).Create(Below(kCheckpointsPath, tablet), wire::Checkpoint());
 }
 
+Transaction& RaiseRevision(Transaction& transaction) { return transaction.RaiseVersion(kCheckpointsPath, -1); }
+
 }  // namespace
 
 std::string NewId() {
@@ -84,7 +86,7 @@ Result<wire::TableRecord> Catalog::ChangeTable(const std::string& id,
     TUSK_ASSIGN(wire::TableRecord record, ReadRecord<wire::TableRecord>(client_, server_, Below(kTablesPath, id), &version));
     if (record.is_deleted()) return NotFound("table " + record.name() + " has just been deleted");
     TUSK_ASSIGN(record, change(std::move(record)));
-    const Status changed = Transaction(server_).Set(Below(kTablesPath, id), record, version).Run(client_);
+    const Status changed = RaiseRevision(Transaction(server_).Set(Below(kTablesPath, id), record, version)).Run(client_);
     if (changed.ok()) return record;
     if (changed.code() != Code::kAborted) return changed;
   }
@@ -115,8 +117,9 @@ Result<wire::TableRecord> Catalog::UndeleteTable(int32_t tables_version, const s
   record.clear_dropped_us();
   // HBase's clients disable a table in order to delete it.
   record.clear_is_disabled();
-  TUSK_TRY(
-      Transaction(server_).RaiseVersion(kTablesPath, tables_version).Set(Below(kTablesPath, id), record, version).Run(client_));
+  Transaction transaction(server_);
+  transaction.RaiseVersion(kTablesPath, tables_version).Set(Below(kTablesPath, id), record, version);
+  TUSK_TRY(RaiseRevision(transaction).Run(client_));
   return record;
 }
 
@@ -152,7 +155,7 @@ Status Catalog::Claim(const TabletEntry& tablet) {
 Status Catalog::Commit(const std::string& tablet, const wire::TabletRecord* record, const wire::Checkpoint& checkpoint) {
   Transaction transaction(server_);
   if (record != nullptr) transaction.Set(Below(kTabletsPath, tablet), *record);
-  return transaction.Set(Below(kCheckpointsPath, tablet), checkpoint).Run(client_);
+  return RaiseRevision(transaction.Set(Below(kCheckpointsPath, tablet), checkpoint)).Run(client_);
 }
 
 Status Catalog::Split(const std::string& tablet, wire::TabletRecord record, const std::string& row,
@@ -172,6 +175,13 @@ Status Catalog::Split(const std::string& tablet, wire::TabletRecord record, cons
 
 Status Catalog::RemoveTablet(const std::string& id) {
   return Transaction(server_).Delete(Below(kTabletsPath, id)).Delete(Below(kCheckpointsPath, id)).Run(client_);
+}
+
+Result<int64_t> Catalog::Revision() {
+  const Result<coordination::Znode> node = client_.Get(kCheckpointsPath);
+  TUSK_TRY(UnavailableIfDead(client_, Below(kServersPath, server_), node.status()));
+  // A catalog that was created in place of a lost one may have any zxid.
+  return node->stat.version == 0 ? int64_t{0} : node->stat.mzxid;
 }
 
 Result<bool> Catalog::IsBeingBackedUp() {

@@ -61,6 +61,8 @@ class Catalog {
   Status Split(const std::string& tablet, wire::TabletRecord record, const std::string& row, const wire::Checkpoint& checkpoint);
   Status RemoveTablet(const std::string& id);
 
+  // Returns the zxid of the last change of a checkpoint or of an existing table, or 0. See server/catalog_revision.h.
+  Result<int64_t> Revision();
   // See protocol/backup_marker.h.
   Result<bool> IsBeingBackedUp();
 

@@ -52,8 +52,8 @@ Status CollectFiles(const ServerContext& context, SnapshotLeases& snapshots, con
   if (garbage.empty()) return OkStatus();
   TUSK_ASSIGN(const std::set<std::string> existing, ListNames(context.dfs(), directory));
   if (!std::ranges::includes(existing, named)) return OkStatus();
-  TUSK_ASSIGN(const bool is_backed_up, context.catalog.IsBeingBackedUp());
-  if (is_backed_up) return OkStatus();
+  TUSK_ASSIGN(const bool may_delete, context.revision().Record());
+  if (!may_delete) return OkStatus();
   for (const std::string& name : garbage) TUSK_TRY(context.dfs().Delete(directory + "/" + name, false, dfs::Trash::kSkip));
   return OkStatus();
 }
@@ -78,8 +78,8 @@ Status CollectLogs(const ServerContext& context) {
   // Only a view from after a server's death is sure to have all its changes.
   TUSK_ASSIGN(const auto after, context.follower.Refresh());
   for (const auto& [id, tablet] : after->tablets()) unneeded.erase(tablet->record.log_server());
-  TUSK_ASSIGN(const bool is_backed_up, context.catalog.IsBeingBackedUp());
-  if (is_backed_up) return OkStatus();
+  TUSK_ASSIGN(const bool may_delete, context.revision().Record());
+  if (!may_delete) return OkStatus();
   for (const std::string& server : unneeded) {
     TUSK_TRY(context.dfs().Delete(context.directories.Log(server), true, dfs::Trash::kSkip));
     TUSK_TRY(context.catalog.RemoveLog(server));

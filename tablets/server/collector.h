@@ -6,7 +6,8 @@
 //   3. No checkpoint of the table names it, and no split has copied one while they were read.
 //   4. No snapshot names it. A tablet that could still put it into one would have failed step 2 or 3. So only snapshots that have
 //      begun by now count, and all of these are complete when they are read.
-//   5. Every file that the checkpoints name exists. Otherwise the catalog and the DFS do not belong together.
+//   5. Every file that the checkpoints name exists. Otherwise the DFS is older than the catalog.
+//   6. The catalog is not older than the DFS (catalog_revision.h), and no backup is being taken.
 // Directories that the catalog does not know are never touched.
 //
 // Thread: one.

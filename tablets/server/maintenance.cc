@@ -145,8 +145,8 @@ Status Maintenance::TruncateLog() {
   const std::optional<uint64_t> point = context_.log.TruncationPoint(needed);
   if (!point) return OkStatus();
   TUSK_TRY(context_.catalog.SetFirstSequence(*point));
-  TUSK_ASSIGN(const bool is_backed_up, context_.catalog.IsBeingBackedUp());
-  if (is_backed_up) return OkStatus();
+  TUSK_ASSIGN(const bool may_delete, context_.revision().Record());
+  if (!may_delete) return OkStatus();
   return context_.log.Truncate(*point);
 }
 

@@ -50,6 +50,7 @@ Status Opener::Open(const std::string& id) {
   // The view may be from before this server gave the tablet away.
   TUSK_ASSIGN(wire::TabletRecord record, context_.catalog.ReadTablet(id));
   if (record.owner() != context_.id()) return OkStatus();
+  TUSK_TRY(context_.revision().CheckCurrent());
   const std::string earlier_server = record.log_server();
   // If an earlier attempt committed without learning of it, nothing was written since, but it may still have had to wait.
   const TimePoint serves_from = earlier_server.empty() ? context_.Now() : NoteDead(earlier_server).lease_end;
@@ -69,6 +70,8 @@ Status Opener::Open(const std::string& id) {
   auto tablet = std::make_shared<Tablet>(id, range, std::move(store), context_.log, context_.resources.clock);
   record.set_log_server(context_.id());
   TUSK_TRY(tablet->Checkpoint([&](const wire::Checkpoint& next) { return context_.catalog.Commit(id, &record, next); }));
+  // An older catalog would look for the coming writes in another log.
+  TUSK_TRY(context_.revision().Record());
   open_.Add({id, record.table(), std::move(tablet), serves_from});
   if (is_takeover) context_.metrics.takeovers.Increment();
   LOG(INFO) << "opened tablet " << id << " from row " << QuoteKey(range.start)

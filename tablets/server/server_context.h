@@ -9,6 +9,7 @@
 #include "common/observe/metrics.h"
 #include "tablets/catalog/catalog.h"
 #include "tablets/catalog/catalog_follower.h"
+#include "tablets/server/catalog_revision.h"
 #include "tablets/store/cell_store.h"
 #include "tablets/store/write_ahead_log.h"
 
@@ -51,6 +52,7 @@ struct ServerContext {
 
   const std::string& id() const { return catalog.server(); }
   dfs::FileSystem& dfs() const { return *resources.dfs; }
+  CatalogRevision revision() const { return {catalog, dfs(), directories.root}; }
   TimePoint Now() const { return resources.clock.Now(); }
 };
 

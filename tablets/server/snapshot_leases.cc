@@ -27,10 +27,10 @@ Status SnapshotLeases::Renew(const std::string& snapshot) {
   TUSK_TRY(CheckSnapshotId(snapshot));
   const auto renew = [&]() -> Status {
     TUSK_ASSIGN(StoredLease lease, snapshots_.ReadLease(snapshot));
-    const int64_t now_ms = context_.resources.clock.WallMillis();
-    if (!lease.record.taker().empty() || HasEnded(lease.record, now_ms, *context_.follower.view()))
+    const ExpiryClock& clock = context_.resources.expiry_clock;
+    if (!lease.record.taker().empty() || HasEnded(lease.record, clock.WallMillis(), *context_.follower.view()))
       return SnapshotEnded(snapshot);
-    return Extend(&lease.record, now_ms) ? snapshots_.UpdateLease(snapshot, lease) : OkStatus();
+    return Extend(&lease.record, clock.LatestMillis()) ? snapshots_.UpdateLease(snapshot, lease) : OkStatus();
   };
   Status renewed = renew();
   while (renewed.code() == Code::kAborted) renewed = renew();
@@ -52,7 +52,7 @@ Status SnapshotLeases::RemoveEnded() {
   TUSK_ASSIGN(const auto view, context_.follower.Refresh());
   for (const std::string& snapshot : all) {
     const Result<StoredLease> lease = snapshots_.ReadLease(snapshot);
-    const bool has_ended = lease.ok() && HasEnded(lease->record, context_.resources.clock.WallMillis(), *view);
+    const bool has_ended = lease.ok() && HasEnded(lease->record, context_.resources.expiry_clock.WallMillis(), *view);
     const Status done = has_ended ? snapshots_.Remove(snapshot, lease->version) : lease.status();
     const bool has_changed = done.code() == Code::kNotFound || done.code() == Code::kAborted || done.code() == Code::kNotEmpty;
     if (!has_changed) TUSK_TRY(done);

@@ -95,21 +95,21 @@ Result<SnapshotTaker::Plan> SnapshotTaker::MakePlan(const std::vector<std::strin
 
 Status SnapshotTaker::Attempt(Plan& plan, std::chrono::milliseconds lease) {
   TUSK_TRY(AskAll(plan, wire::SnapshotStep::FLUSH));
-  const Clock& clock = context_.resources.clock;
+  const ExpiryClock& clock = context_.resources.expiry_clock;
   wire::SnapshotLease record;
   for (const wire::SnapshotTable& table : plan.layout.tables()) record.add_tables(table.id());
   record.set_taker(context_.id());
   record.set_duration_ms(lease.count());
-  record.set_end_ms(clock.WallMillis() + kTakerLease.count());
+  record.set_end_ms(clock.LatestMillis() + kTakerLease.count());
   TUSK_TRY(snapshots_.Begin(plan.snapshot, record));
   Status taken = Cut(plan);
   if (taken.ok()) taken = CheckSchemas(plan);
   if (taken.ok()) {
     // This is no earlier than any compaction of the files, so the cells that those have reclaimed count as expired.
-    plan.layout.set_time_us(clock.WallMillis() * 1000);
+    plan.layout.set_time_us(context_.resources.clock.WallMillis() * 1000);
     record.clear_taker();
     record.clear_end_ms();
-    Extend(&record, clock.WallMillis());
+    Extend(&record, clock.LatestMillis());
     taken = snapshots_.Complete(plan.snapshot, record, plan.layout);
   }
   if (taken.ok()) return taken;

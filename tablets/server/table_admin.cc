@@ -64,6 +64,7 @@ Result<wire::TableRecord> TableAdmin::Create(const std::string& name, const admi
 Result<wire::TableRecord> TableAdmin::Create(wire::TableRecord record, std::vector<std::string> splits) {
   const std::string& name = record.name();
   TUSK_ASSIGN(const std::vector<KeyRange> tablets, InitialTablets(std::move(splits)));
+  TUSK_TRY(context_.revision().CheckCurrent());
   const std::string id = NewId();
   Status created;
   do {
@@ -89,6 +90,7 @@ Result<wire::TableRecord> TableAdmin::SetPolicy(const Caller& caller, const Tabl
 
 Result<wire::TableRecord> TableAdmin::Change(const Table& table,
                                              const std::function<Result<wire::TableRecord>(wire::TableRecord)>& change) {
+  TUSK_TRY(context_.revision().CheckCurrent());
   TUSK_ASSIGN(wire::TableRecord record, context_.catalog.ChangeTable(table.id(), change));
   TUSK_TRY(TellAllServers());
   return record;
@@ -96,6 +98,7 @@ Result<wire::TableRecord> TableAdmin::Change(const Table& table,
 
 Status TableAdmin::Replace(const Table& table, const std::function<Result<wire::TableRecord>(wire::TableRecord)>& change) {
   TUSK_TRY(change(table.record()));
+  TUSK_TRY(context_.revision().CheckCurrent());
   const std::string id = NewId();
   TUSK_TRY(context_.dfs().Mkdirs(context_.directories.Table(id)));
   TUSK_TRY(context_.catalog.ReplaceTable(table.id(), id, change));
@@ -120,16 +123,18 @@ Result<wire::TableRecord> TableAdmin::Update(const Table& table, const admin::Ta
 }
 
 Status TableAdmin::Delete(const Table& table) {
+  TUSK_TRY(context_.revision().CheckCurrent());
   TUSK_TRY(context_.catalog.ChangeTable(table.id(), [this](wire::TableRecord record) -> Result<wire::TableRecord> {
     if (Status deletable = CheckDeletable(record); !deletable.ok()) return deletable;
     record.set_is_deleted(keep_dropped_.count() == 0);
-    record.set_dropped_us(WallMicros(context_.resources.clock));
+    record.set_dropped_us(std::max(WallMicros(context_.resources.clock), context_.resources.expiry_clock.LatestMillis() * 1000));
     return record;
   }));
   return TellAllServers();
 }
 
 Result<wire::TableRecord> TableAdmin::Undelete(const Caller& caller, const std::string& name) {
+  TUSK_TRY(context_.revision().CheckCurrent());
   for (;;) {
     TUSK_ASSIGN(const int32_t version, context_.catalog.TablesVersion());
     TUSK_ASSIGN(const auto view, context_.follower.Refresh());
@@ -143,13 +148,15 @@ Result<wire::TableRecord> TableAdmin::Undelete(const Caller& caller, const std::
 }
 
 Status TableAdmin::Purge(const Caller& caller, const std::string& name) {
+  TUSK_TRY(context_.revision().CheckCurrent());
   TUSK_ASSIGN(const auto view, context_.follower.Refresh());
   TUSK_ASSIGN(const auto dropped, DroppedTables(*view, caller, name));
   return DeleteForGood(context_.catalog, *dropped.back());
 }
 
 Status TableAdmin::PurgeExpired() {
-  const int64_t kept_since_us = WallMicros(context_.resources.clock) - keep_dropped_.count();
+  TUSK_TRY(context_.revision().CheckCurrent());
+  const int64_t kept_since_us = context_.resources.expiry_clock.WallMillis() * 1000 - keep_dropped_.count();
   const std::shared_ptr<const CatalogView> view = context_.follower.view();
   for (const auto& [id, table] : view->tables()) {
     const int64_t dropped_us = table->record().dropped_us();
@@ -215,7 +222,8 @@ Status TableAdmin::TellAllServers() {
   }
   // It may answer with the old schema until its lease ends.
   if (has_one_died) std::this_thread::sleep_for(kTakeoverDelay);
-  return after_change_ ? after_change_() : OkStatus();
+  if (after_change_) TUSK_TRY(after_change_());
+  return context_.revision().Record().status().WithContext("the change is made");
 }
 
 }  // namespace tusk::tablets

@@ -7,6 +7,7 @@
 #include "common/base/try.h"
 #include "common/runtime/ticks.h"
 #include "coordination/protocol/settings.h"
+#include "dfs/client/expiry_time.h"
 #include "dfs/protocol/undo_settings.h"
 #include "tablets/protocol/hbase_settings.h"
 #include "tablets/protocol/settings.h"
@@ -55,6 +56,19 @@ Status ReclaimSpace(const OpenTablets& tablets, const std::stop_token& stop) {
   return first_error;
 }
 
+Status ReadNameNodeClock(const ServerContext& context) {
+  TUSK_ASSIGN(const int64_t now_ms, dfs::ExpiryTime(context.dfs(), context.directories.Log(context.id()), INT64_MAX));
+  context.resources.expiry_clock.SetNameNodeTime(now_ms);
+  return OkStatus();
+}
+
+// A reading changes the namespace, and is needless while both clocks agree.
+Status FollowNameNodeClock(const ServerContext& context) {
+  constexpr int64_t kToleranceMs = 1000;
+  const ExpiryClock& clock = context.resources.expiry_clock;
+  return clock.LatestMillis() - clock.WallMillis() > kToleranceMs ? ReadNameNodeClock(context) : OkStatus();
+}
+
 void StopAll(std::vector<std::jthread>* threads) {
   for (std::jthread& thread : *threads) thread.request_stop();
   threads->clear();
@@ -99,6 +113,7 @@ TabletServer::TabletServer(const config::Config& config, std::unique_ptr<coordin
 
 Status TabletServer::Start() {
   TUSK_TRY(context_.dfs().Mkdirs(context_.directories.Log(context_.id())));
+  TUSK_TRY(ReadNameNodeClock(context_));
   TUSK_TRY(catalog_.Register(record_));
   TUSK_TRY(snapshots_.catalog.CreateRoot());
   TUSK_ASSIGN(const auto view, follower_.Refresh());
@@ -118,8 +133,10 @@ Status TabletServer::Start() {
   working_threads_.push_back(Repeat("watch the next server", milliseconds(50), [this] { return peers_.WatchNextServer(); }));
   working_threads_.push_back(Repeat("maintain the tablets", milliseconds(100), [this] { return Maintain(); }));
   working_threads_.push_back(Repeat("delete unneeded files", collect_interval_, [this] {
+    TUSK_TRY(FollowNameNodeClock(context_));
     TUSK_TRY(admin_.PurgeExpired());
-    return CollectGarbage(context_, snapshots_.leases);
+    TUSK_TRY(CollectGarbage(context_, snapshots_.leases));
+    return context_.revision().Record().status();
   }));
   reclaim_thread_ = Repeat("compact the tablets", milliseconds(5000),
                            [this](const std::stop_token& stop) { return ReclaimSpace(open_, stop); });

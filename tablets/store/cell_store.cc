@@ -59,6 +59,7 @@ StoreResources::StoreResources(std::shared_ptr<dfs::FileSystem> file_system, con
                                size_t cache_bytes, size_t write_buffer_bytes)
     : dfs(std::move(file_system)),
       clock(server_clock),
+      expiry_clock(server_clock),
       file_names(std::move(server)),
       options(SharedOptions(cache_bytes, write_buffer_bytes)) {}
 
@@ -68,12 +69,12 @@ std::pair<std::string, std::string> KeyBounds(const KeyRange& range) {
 
 Result<std::unique_ptr<CellStore>> CellStore::Open(StoreResources& resources, const std::string& table_directory,
                                                    TableSource table, const KeyRange& range, const wire::Checkpoint& checkpoint) {
-  std::unique_ptr<CellStore> store(new CellStore);
+  std::unique_ptr<CellStore> store(new CellStore(resources.expiry_clock));
   store->server_time_us_ = checkpoint.server_time_us();
   store->files_ = std::make_shared<TabletFiles>(resources.dfs, table_directory, resources.file_names);
   TUSK_TRY(store->files_->Restore(checkpoint));
   store->env_ = rocksdb::NewCompositeEnv(store->files_);
-  store->garbage_ = std::make_shared<GarbageFilterFactory>(std::move(table), resources.clock);
+  store->garbage_ = std::make_shared<GarbageFilterFactory>(std::move(table), resources.expiry_clock);
   store->garbage_->KeepOnly(range);
 
   rocksdb::Options options = resources.options;

@@ -17,6 +17,7 @@
 
 #include "common/base/clock.h"
 #include "tablets/store/compaction_plan.h"
+#include "tablets/store/expiry_clock.h"
 #include "tablets/store/garbage_filter.h"
 #include "tablets/store/tablet_files.h"
 
@@ -29,6 +30,7 @@ struct StoreResources {
 
   const std::shared_ptr<dfs::FileSystem> dfs;
   const Clock& clock;
+  ExpiryClock expiry_clock;
   FileNames file_names;
   rocksdb::Options options;
 };
@@ -47,6 +49,8 @@ class CellStore {
   bool is_stalled() const { return is_stalled_; }
   // The current schema, or null if the table is gone.
   std::shared_ptr<const Table> table() const { return garbage_->table(); }
+  // The time by which cells and changes are deleted for their age.
+  int64_t ExpiryMicros() const { return expiry_clock_.WallMillis() * 1000; }
   Status Apply(rocksdb::WriteBatch* batch);
   // Returns when all that was applied before the call is in table files.
   Status Flush();
@@ -74,13 +78,14 @@ class CellStore {
   std::optional<std::string> MiddleRow(const KeyRange& range) const;
 
  private:
-  CellStore() = default;
+  explicit CellStore(const Clock& expiry_clock) : expiry_clock_(expiry_clock) {}
   Status CheckFlushable() const;
   uint64_t BytesBetween(const std::string& first_key, const std::string& last_key, bool with_memory = true) const;
   // The bytes that a compaction of the whole tablet keeps at most: the rows, and the records of their changes.
   uint64_t OwnBytes(const KeyRange& range) const;
   Result<StoreContents> Contents(const Table& table, const KeyRange& range, int64_t now_us);
 
+  const Clock& expiry_clock_;
   std::atomic<bool> is_stalled_ = false;
   std::shared_ptr<TabletFiles> files_;
   std::unique_ptr<rocksdb::Env> env_;

@@ -74,7 +74,7 @@ Status Tablet::Reclaim(const std::stop_token& stop) {
   constexpr int kMaxCompactions = 8;
   for (int i = 0; i < kMaxCompactions && !stop.stop_requested(); ++i) {
     const std::optional<KeyRange> served = range();
-    TUSK_ASSIGN(const bool was_due, served ? store_->Reclaim(*served, clock_.WallMillis() * 1000, stop) : false);
+    TUSK_ASSIGN(const bool was_due, served ? store_->Reclaim(*served, store_->ExpiryMicros(), stop) : false);
     if (!was_due) break;
   }
   return OkStatus();

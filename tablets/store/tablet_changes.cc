@@ -72,7 +72,7 @@ Status Tablet::AwaitWrites(const KeyRange& rows) {
 Status Tablet::DropExpiredChanges() {
   const std::shared_ptr<const Table> table = store_->table();
   if (table == nullptr) return OkStatus();
-  return DropExpiredChangeFiles(store_->database(), ChangesExpireBefore(table->record(), WallMicros(clock_)));
+  return DropExpiredChangeFiles(store_->database(), ChangesExpireBefore(table->record(), store_->ExpiryMicros()));
 }
 
 }  // namespace tusk::tablets

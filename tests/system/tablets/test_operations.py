@@ -4,7 +4,9 @@ import os
 import shutil
 import signal
 import socket
+import subprocess
 import unittest
+from pathlib import Path
 
 from bigtable import Server, Table, put
 from google.api_core import exceptions
@@ -143,3 +145,67 @@ class Backup(unittest.TestCase):
         restored.mutate(b"n", put("f:x", b"3"))
         self.assertEqual(restored.values(), "1 3 2")
         restored.admin.delete_table({"name": restored.name})
+
+    def test_an_older_coordinator_serves_and_deletes_nothing_until_the_newer_one_is_back_or_given_up(self):
+        own = self.enterContext(LocalCluster("--tablets", "--set", "tablets.collect_interval=200ms", nodes=1))
+        data = own.directory / "data/coordinator"
+
+        def flush():
+            own.kill("node1/tabletserver")
+            own.restart("down")
+            return rows()
+
+        def rows():
+            return [line.split()[0] for line in own.tusk("tablets", "scan", "users").splitlines()]
+
+        def stored():
+            return set(own.tusk("dfs", "-ls", "-C", "/tablets/tables/*", "/tablets/logs/*").split())
+
+        def restore(backup):
+            own.kill("node1/tabletserver")
+            own.kill("coordinator")
+            shutil.rmtree(data)
+            own.tusk("restore", backup, "coordinator")
+            own.restart("down")
+
+        own.tusk("tablets", "create", "users", "f")
+        for day in ("monday", "tuesday"):
+            own.tusk("tablets", "put", "users", day, "f:c", "1")
+            self.assertIn(day, flush())
+            own.tusk("backup", day, "coordinator")
+        tables = {path for path in stored() if path.endswith(".sst")}
+
+        restore("monday")
+        for refused in (("scan", "users"), ("drop", "users"), ("create", "other", "f")):
+            self.assertIn("`tusk dfs -rm -r /tablets/catalog_revision`", own.refused("tablets", *refused))
+        wait_until(lambda: "cannot delete unneeded files" in own.log("node1-tabletserver"), "the collector has run")
+        self.assertLessEqual(tables, stored())
+
+        restore("tuesday")
+        self.assertEqual(rows(), ["monday", "tuesday"])
+
+        restore("monday")
+        own.tusk("dfs", "-rm", "-r", "/tablets/catalog_revision")
+        own.tusk("tablets", "drop", "users")
+        own.tusk("tablets", "create", "users", "f")
+        own.tusk("tablets", "put", "users", "friday", "f:c", "1")
+        self.assertEqual(rows(), ["friday"])
+
+
+class WrongClock(unittest.TestCase):
+    def test_a_server_whose_clock_is_ahead_keeps_a_dropped_table(self):
+        own = self.enterContext(LocalCluster("--tablets", nodes=1))
+        for table in ("kept", "purged"):
+            own.tusk("tablets", "create", table, "f")
+            own.tusk("tablets", "put", table, "ann", "f:c", "1")
+            own.tusk("tablets", "drop", table)
+        own.kill("node1/tabletserver")
+        library = own.scratch / "clock_ahead.so"
+        subprocess.run(["cc", "-shared", "-fPIC", "-o", library, Path(__file__).parents[1] / "cluster/network/clock_ahead.c"], check=True)
+        own.env.update(LD_PRELOAD=str(library), CLOCK_AHEAD_SECONDS="7200")
+        with running_server(own, 1, {"undo.keep": "1h", "tablets.collect_interval": "200ms"}):
+            own.env.clear()
+            own.tusk("tablets", "purge", "purged")
+            wait_until(lambda: len(own.tusk("dfs", "-ls", "-C", "/tablets/tables").split()) < 2, "the collector has run")
+            own.tusk("tablets", "undrop", "kept")
+            self.assertRegex(own.tusk("tablets", "scan", "kept"), "^ann")

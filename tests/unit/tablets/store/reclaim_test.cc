@@ -88,6 +88,23 @@ TEST_F(Reclaiming, FreesCellsOnceTheyHaveExpiredOrLostTheirFamily) {
   EXPECT_EQ(Reclaim(), 0U);
 }
 
+TEST_F(Reclaiming, KeepsCellsThatHaveExpiredByOnlyOneClock) {
+  wire::TableRecord record = table_->record();
+  record.mutable_families()->at("f").mutable_definition()->mutable_gc_rule()->mutable_max_age()->set_seconds(10);
+  table_ = std::make_shared<const Table>("id", record);
+  const int64_t written_ms = clock_.WallMillis();
+  PutRows(100, 200, written_ms * 1000);
+  resources_.expiry_clock.SetNameNodeTime(written_ms + 3'600'000);
+  CompactAll();
+  EXPECT_EQ(Reclaim(), 100U) << "the NameNode's clock is ahead";
+  clock_.Advance(std::chrono::hours(1));
+  resources_.expiry_clock.SetNameNodeTime(written_ms);
+  CompactAll();
+  EXPECT_EQ(Reclaim(), 100U) << "the server's clock is ahead";
+  clock_.Advance(std::chrono::seconds(11));
+  EXPECT_EQ(Reclaim(), 0U);
+}
+
 TEST(CompactionPlan, KeepsRisingKeysInFewFilesAtAFewRewritesOfEachByte) {
   constexpr uint64_t kFlushBytes = 300 << 10, kFlushes = 1000;
   StoreContents contents{.levels = {{}, {}}};
