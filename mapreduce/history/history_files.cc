@@ -6,6 +6,7 @@
 #include "common/base/random.h"
 #include "common/base/try.h"
 #include "dfs/client/atomic_file.h"
+#include "dfs/client/expiry_time.h"
 #include "dfs/protocol/path.h"
 #include "mapreduce/history/record_json.h"
 
@@ -142,9 +143,15 @@ Result<std::vector<KeptJob>> ListRecords(dfs::FileSystem& fs, const std::string&
   return RecordsAmong(files);
 }
 
-Result<size_t> Prune(dfs::FileSystem& fs, const std::string& folder, const Limits& limits, int64_t now_ms) {
+Result<size_t> Prune(dfs::FileSystem& fs, const std::string& folder, const Limits& limits, int64_t local_ms) {
   TUSK_ASSIGN(const std::vector<dfs::FileStatus> files, FilesIn(fs, folder));
   const std::vector<KeptJob> jobs = RecordsAmong(files);
+  // Reading the NameNode's clock changes the namespace, so it is read only if this machine's clock finds something to delete.
+  const bool has_old_files = std::ranges::any_of(files, [&](const dfs::FileStatus& file) {
+    const std::chrono::milliseconds age(local_ms - file.modified_ms);
+    return file.path.ends_with(kPartial) ? age > kPartialAge : age >= limits.age;
+  });
+  TUSK_ASSIGN(const int64_t now_ms, has_old_files ? dfs::ExpiryTime(fs, folder, local_ms) : Result<int64_t>(local_ms));
   const auto drop = [&fs](const std::string& path) {
     const Status deleted = try_internal::ToStatus(fs.Delete(path, false, dfs::Trash::kSkip));
     return deleted.code() == Code::kNotFound ? OkStatus() : deleted;

@@ -48,6 +48,7 @@ struct Limits {
   std::chrono::milliseconds age{};
 };
 // Deletes what the limits do not keep, and what a JobTracker that died while writing has left. Answers how many jobs.
-Result<size_t> Prune(dfs::FileSystem& fs, const std::string& folder, const Limits& limits, int64_t now_ms);
+// A file must be old both by `local_ms` and by the NameNode's clock.
+Result<size_t> Prune(dfs::FileSystem& fs, const std::string& folder, const Limits& limits, int64_t local_ms);
 
 }  // namespace tusk::mr::history

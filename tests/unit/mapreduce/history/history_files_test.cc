@@ -79,11 +79,24 @@ TEST(HistoryFiles, ThatAreTooOldOrTooManyGo) {
   fs.SetNow(start);
   fs.Put(std::string(kFolder) + "/job_9_0001.jsonl.0123456789abcdef._COPYING_", "half");
   const int64_t now = start + 5 * kHour;
+  fs.SetNow(now);
   EXPECT_EQ(Prune(fs, kFolder, {.jobs = 4, .age = std::chrono::hours(100)}, now).value(), 1u);
   EXPECT_THAT(IdsIn(fs), ElementsAre("job_2_0001", "job_3_0001", "job_4_0001", "job_5_0001"));
   EXPECT_EQ(fs.AllPaths().size(), 7u) << "what was left half written is gone too";
   EXPECT_EQ(Prune(fs, kFolder, {.jobs = 4, .age = std::chrono::hours(2)}, now).value(), 2u);
   EXPECT_THAT(IdsIn(fs), ElementsAre("job_4_0001", "job_5_0001"));
+}
+
+TEST(HistoryFiles, StayIfOnlyTheJobTrackersClockFindsThemOld) {
+  testing::FakeFileSystem fs;
+  const int64_t start = 1'764'000'000'000, next_day = start + 86'400'000;
+  fs.SetNow(start);
+  ASSERT_TRUE(PrepareFolder(fs, kFolder).ok());
+  ASSERT_TRUE(WriteRecord(fs, kFolder, NamedJob("job_1_0001")).ok());
+  fs.Put(std::string(kFolder) + "/job_2_0001.jsonl.0123456789abcdef._COPYING_", "half");
+  const auto before = fs.AllPaths();
+  EXPECT_EQ(Prune(fs, kFolder, {.jobs = 4, .age = std::chrono::hours(2)}, next_day).value(), 0u);
+  EXPECT_EQ(fs.AllPaths(), before);
 }
 
 TEST(HistoryFiles, TellWhoAsksForAnUnknownJob) {
