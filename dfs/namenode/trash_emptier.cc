@@ -121,6 +121,8 @@ Task<void> TrashEmptier::Step(Core& core) {
   if (period_ == period) co_return;
   const bool first = !period_;  // after a start: nothing says how long Current has been there
   period_ = period;
+  // The newer directory may have taken files out of this trash, and needs their blocks if it turns up.
+  const bool is_older_directory = core.blocks.history.IsInGrace(Generation(0), now, core.options.blocks.unknown_grace);
   std::string after;
   std::vector<NamedDirectory> homes;
   for (bool more = true; more;) {
@@ -129,7 +131,9 @@ Task<void> TrashEmptier::Step(Core& core) {
       if (interval_ms_ == 0 || !core.leads()) co_return;  // The trash was turned off, or the lead lost, meanwhile.
       const std::string trash = TrashOf(home.name);
       Expunged done;
-      static_cast<void>(co_await DeleteCheckpoints(core, Identity{}, trash, now - interval_ms_, done));  // it has been logged
+      if (!is_older_directory) {
+        static_cast<void>(co_await DeleteCheckpoints(core, Identity{}, trash, now - interval_ms_, done));  // it has been logged
+      }
       if (!first) static_cast<void>(co_await MakeCheckpoint(core, trash, done));
     }
     if (more) co_await asio::post(core.context, asio::use_awaitable);

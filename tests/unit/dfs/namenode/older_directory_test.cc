@@ -88,6 +88,23 @@ TEST_F(OlderDirectory, EntersSafeModeAndOnlyForceExitLeavesIt) {
   EXPECT_TRUE(Mkdir("/d").ok());
 }
 
+TEST_F(OlderDirectory, KeepsItsTrashUntilTheGracePeriodEnds) {
+  const std::string checkpoint = "/user/ann/.Trash/231114221320";
+  ASSERT_TRUE(Mkdir(checkpoint).ok());
+  ReturnWithNewerBlock();
+  ASSERT_TRUE(Leave(true).ok());
+  core->trash.SetIntervals(std::chrono::hours(24), std::chrono::hours(1));
+  const auto empty_trash = [&] {
+    asio::co_spawn(context, core->trash.Step(*core), asio::detached);
+    Poll();
+  };
+  empty_trash();
+  EXPECT_TRUE(StatPath(checkpoint).ok());
+  clock.Advance(options.blocks.unknown_grace);
+  empty_trash();
+  EXPECT_EQ(StatPath(checkpoint).status().code(), Code::kNotFound);
+}
+
 TEST_F(OlderDirectory, GivesOutNothingThatALateNodeHoldsAndStillRecognisesItsBlocks) {
   for (int run = 0; run < 3; ++run) {
     clock.Advance(std::chrono::seconds(1));
