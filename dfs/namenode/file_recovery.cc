@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "common/fault/rare_branch.h"
+#include "dfs/namenode/ops/keep_record.h"
 #include "dfs/namenode/ops/operation.h"
 
 namespace tusk::dfs::namenode {
@@ -42,11 +43,15 @@ bool IsAnyAwaited(const NodeTable& table, const std::vector<DataNodeId>& nodes) 
 
 // The file keeps the length that the namespace knows, so that its earlier blocks can be read again.
 Task<void> CloseWithoutReplicas(Core& core, InodeId inode, BlockRecord last) {
+  const Result<bool> keeps_record = MayLogKeptRecord(core, inode);
+  // The next round tries again.
+  if (!keeps_record.ok()) co_return;
   LOG(WARNING) << FullPath(core.state->view(), inode) << " is closed by force, although no DataNode of its last block is alive";
   const auto closed = co_await ProposeOwn(core, [&](edit::Edit::Builder edit) {
     auto commit = edit.initCommitRecovery();
     commit.setInode(inode.value());
     SetEditBlock({last.id, last.next_generation, last.length}, commit.initBlock());
+    commit.setKeepsRecord(*keeps_record);
   });
   if (!closed.ok()) LOG(WARNING) << "cannot close file " << inode << ": " << closed.status();
 }

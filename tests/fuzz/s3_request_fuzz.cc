@@ -5,6 +5,7 @@
 #include "common/http/url.h"
 #include "common/security/s3_keys.h"
 #include "common/text/delimited.h"
+#include "dfs/protocol/object_record.h"
 #include "dfs/protocol/path.h"
 #include "dfs/s3/store/completion.h"
 #include "dfs/s3/store/names.h"
@@ -62,6 +63,14 @@ void CheckRecords(const S3Request& request, const std::string& body) {
   if (const auto part = FindPart(record.parts, 100, 2); part && part->range)
     CHECK_LE(part->range->offset + part->range->length, 100u);
   static_cast<void>(RecordOfCompletion(request, record, {{1, record.etag}}, {{1, forged}}));
+  const dfs::ObjectRecord parts = dfs::ObjectRecord::Of(body);
+  CHECK(dfs::ObjectRecord::Of(parts.Unbound()).fields == parts.fields);
+  uint64_t hashed = 0;
+  const Result<bool> fits = dfs::HasEtagOf(parts, 100, [&hashed](uint64_t bytes) {
+    hashed += bytes;
+    return dfs::Md5Sum();
+  });
+  CHECK(fits.ok() && (hashed == 100 || (hashed == 0 && !*fits)));
 }
 
 }  // namespace

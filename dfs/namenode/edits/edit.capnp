@@ -113,6 +113,7 @@ struct BlockOfFile {
   nodes @2 :List(UInt64);    # updatePipeline
   conditions @3 :List(Atomic.PathCondition);    # complete: checked first
   attributes @4 :List(Atomic.AttributeChange);  # complete: changed before the file takes its final path
+  keepsRecord @5 :Bool;      # updatePipeline: the record of an S3 object follows the new generation
 }
 
 struct Rename {
@@ -289,6 +290,7 @@ struct CommitRecovery {
   inode @0 :UInt64;
   block @1 :Block;           # new generation, agreed length; length 0: the block is dropped
   nodes @2 :List(UInt64);    # that have it now
+  keepsRecord @3 :Bool;      # as in BlockOfFile
 }
 
 struct Reclaim {

@@ -27,6 +27,8 @@ inline constexpr uint16_t kAtomicChangeLevel = 2;
 inline constexpr uint16_t kErasureCodingLevel = 3;
 // This one has added `replaces` to the attribute changes of an atomic change.
 inline constexpr uint16_t kReplacedPermissionsLevel = 4;
+// The same release has added `keepsRecord` to UpdatePipeline and CommitRecovery.
+inline constexpr uint16_t kKeptRecordLevel = kReplacedPermissionsLevel;
 inline constexpr uint16_t kEditLevel = kReplacedPermissionsLevel;
 
 class PeerLevels {

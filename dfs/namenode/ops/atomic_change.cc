@@ -10,6 +10,7 @@
 #include "dfs/namenode/namespace/xattrs.h"
 #include "dfs/namenode/ops/inherit.h"
 #include "dfs/protocol/atomic_change_wire.h"
+#include "dfs/protocol/object_record.h"
 #include "dfs/protocol/path.h"
 
 namespace tusk::dfs::namenode {
@@ -156,17 +157,14 @@ Status CopyAttributes(const Core& core, WireAttributes::Reader from, WireAttribu
   return OkStatus();
 }
 
-// No two blocks have the same id, and each append or cut within a block raises its generation.
 std::string VersionOf(const View& view, InodeId id, const Inode& inode) {
   if (inode.is_directory) {
     const std::string settings = inode.owner + '/' + inode.group + '/' + std::to_string(inode.mode) + '/' +
                                  std::to_string(inode.storage_policy) + (inode.has_quota ? "/quota/" : "//") + inode.acl;
     return "d" + std::to_string(storage::Crc32c(settings.data(), settings.size()));
   }
-  std::string version = std::to_string(inode.length);
-  if (inode.block_count == 0) return version;
-  const std::optional<BlockRecord> last = FindBlock(view, id, inode.block_count - 1);
-  return last ? version + '.' + std::to_string(last->id.value()) + '.' + std::to_string(last->generation.value()) : version;
+  const std::optional<BlockRecord> last = inode.block_count == 0 ? std::nullopt : FindBlock(view, id, inode.block_count - 1);
+  return FileVersion(inode.length, last ? Block{last->id, last->generation} : Block());
 }
 
 Status CheckConditions(const View& view, const Identity& who, WireConditions::Reader conditions) {

@@ -1,6 +1,7 @@
 // commit_recovery: DataNodes have agreed on the last block of a file in recovery; the file is closed with it.
 #include <glog/logging.h>
 
+#include "dfs/namenode/ops/keep_record.h"
 #include "dfs/namenode/ops/operation.h"
 
 namespace tusk::dfs::namenode {
@@ -30,6 +31,7 @@ Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::COMMI
   if (block.length == 0) {
     DropLastBlock(tx, file);
   } else {
+    if (edit.getKeepsRecord()) KeepObjectRecord(tx, file, block.generation);
     FinishLastBlock(tx, file, block);
     for (const uint64_t node : edit.getNodes()) tx.effects.blocks.back().targets.emplace_back(node);
   }
@@ -46,11 +48,13 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kCommitRecovery> requ
   const Block block = FromRequest(request.getBlock());
   const auto inode = core.blocks.blocks().FileOfOpen(block.id);
   if (!inode) co_return Aborted("the recovery of block " + std::to_string(block.id.value()) + " is over");
+  TUSK_CO_ASSIGN(const bool keeps_record, MayLogKeptRecord(core, *inode));
   TUSK_CO_TRY(co_await ProposeOwn(core, [&](edit::Edit::Builder edit) {
     auto commit = edit.initCommitRecovery();
     commit.setInode(inode->value());
     SetEditBlock(block, commit.initBlock());
     commit.setNodes(request.getNodes());
+    commit.setKeepsRecord(keeps_record);
   }));
   LOG(INFO) << "recovered " << FullPath(core.state->view(), *inode) << ": "
             << (block.length == 0 ? std::string("its last block had no byte and is dropped")

@@ -1,4 +1,5 @@
 // update_pipeline: ends a pipeline recovery; replicas of older generations are garbage from now on.
+#include "dfs/namenode/ops/keep_record.h"
 #include "dfs/namenode/ops/operation.h"
 
 namespace tusk::dfs::namenode {
@@ -16,6 +17,7 @@ Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::UPDAT
                    std::to_string(block.generation.value()) + " is not the one handed out last (" +
                    std::to_string(file.last->next_generation.value()) + "); begin the recovery again");
   }
+  if (edit.getKeepsRecord()) KeepObjectRecord(tx, file, block.generation);
   file.last->generation = block.generation;
   file.last->next_generation = Generation();
   file.last->nodes.clear();
@@ -26,8 +28,11 @@ Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::UPDAT
 }
 
 Task<Status> Serve(Core& core, const CallContext&, Request<kUpdatePipeline> request, Reply<kUpdatePipeline>) {
-  TUSK_CO_TRY(co_await Mutate(core, request.getCaller(), [&](edit::Edit::Builder edit) {
+  TUSK_CO_TRY(co_await Mutate(core, request.getCaller(), [&](edit::Edit::Builder edit) -> Status {
+    const Result<bool> keeps_record = MayLogKeptRecord(core, InodeId(request.getInode()));
+    if (!keeps_record.ok()) return keeps_record.status();
     auto update = edit.initUpdatePipeline();
+    update.setKeepsRecord(*keeps_record);
     update.setInode(request.getInode());
     SetEditBlock(FromRequest(request.getBlock()), update.initBlock());
     update.setNodes(request.getNodes());

@@ -17,6 +17,7 @@ tusk_test(dfs_namenode_test
     files_test.cc
     image_test.cc
     inherit_test.cc
+    keep_record_test.cc
     leases_test.cc
     live_options_test.cc
     new_names_test.cc
