@@ -4,6 +4,7 @@
 #include "common/base/try.h"
 #include "dfs/capi/handles.h"
 #include "dfs/client/atomic_file.h"
+#include "dfs/client/copied_record.h"
 #include "dfs/client/lookup.h"
 #include "dfs/protocol/path.h"
 
@@ -21,7 +22,7 @@ Status CopyFile(FileSystem& from_fs, const FileStatus& file, const Place& to) {
   AtomicWrite options;
   options.create.overwrite = true;
   options.create.bytes_follow = file.length > 0;
-  return WriteFileAtomically(to.fs, to.path, options, [&](const Sink& sink) -> Status {
+  const Status written = WriteFileAtomically(to.fs, to.path, options, [&](const Sink& sink) -> Status {
     TUSK_ASSIGN(const auto in, from_fs.Open(file.path));
     std::vector<std::byte> piece(std::min<uint64_t>(kPiece, std::max<uint64_t>(file.length, 1)));
     while (true) {
@@ -30,6 +31,13 @@ Status CopyFile(FileSystem& from_fs, const FileStatus& file, const Place& to) {
       TUSK_TRY(sink(std::span(piece).first(count)));
     }
   });
+  TUSK_TRY(written);
+  return CopyObjectRecord(from_fs, file, to.fs, to.path);
+}
+
+Status CopyDirectory(FileSystem& from_fs, const FileStatus& directory, const Place& to) {
+  TUSK_TRY(to.fs.Mkdirs(to.path));
+  return CopyObjectRecord(from_fs, directory, to.fs, to.path);
 }
 
 // The place a copy goes to: below the target when that is a directory.
@@ -48,7 +56,7 @@ Result<Place> Destination(const FileStatus& source, const Place& target) {
 Status CopyTree(FileSystem& from_fs, const FileStatus& source, const Place& to, std::vector<FileStatus>* copied) {
   copied->push_back(source);
   if (!source.is_directory) return CopyFile(from_fs, source, to);
-  TUSK_TRY(to.fs.Mkdirs(to.path));
+  TUSK_TRY(CopyDirectory(from_fs, source, to));
   std::vector<std::string> open{source.path};  // directories whose children are still to be copied
   while (!open.empty()) {
     const std::string directory = std::move(open.back());
@@ -59,7 +67,7 @@ Status CopyTree(FileSystem& from_fs, const FileStatus& source, const Place& to, 
       if (!child.symlink.empty()) {
         TUSK_TRY(to.fs.CreateSymlink(child.symlink, place.path));
       } else if (child.is_directory) {
-        TUSK_TRY(to.fs.Mkdirs(place.path));
+        TUSK_TRY(CopyDirectory(from_fs, child, place));
         open.push_back(child.path);
       } else {
         TUSK_TRY(CopyFile(from_fs, child, place));

@@ -11,6 +11,7 @@ tusk_library(dfs_client
     block_writer.cc
     change_watch.cc
     client_context.cc
+    copied_record.cc
     data_connections.cc
     directory_attributes.cc
     hedge_policy.cc

@@ -6,10 +6,12 @@
 #include <cstring>
 
 #include "common/base/try.h"
+#include "dfs/client/copied_record.h"
 #include "dfs/client/lookup.h"
 #include "dfs/mount/file_status.h"
 #include "dfs/mount/mount.h"
 #include "dfs/mount/posix_acl.h"
+#include "dfs/protocol/object_record.h"
 
 namespace tusk::dfs::mount {
 
@@ -78,6 +80,13 @@ int ChangeOwner(const char* path, uid_t user, gid_t group, fuse_file_info*) {
   }));
 }
 
+Status CloseWriterOf(Mount& mount, FileSystem& fs, const std::string& path) {
+  if (mount.writers.empty()) return OkStatus();
+  TUSK_ASSIGN(const FileStatus file, fs.StatLink(path));
+  const auto writer = mount.writers.Find(file.inode);
+  return writer ? writer->Close() : OkStatus();
+}
+
 int SetTimes(const char* path, const timespec times[2], fuse_file_info*) {
   return OwnersOnly(Do("utimens", path, [&](Mount& mount, const auto& fs) -> Status {
     const auto millis = [](const timespec& time) -> int64_t {
@@ -85,10 +94,8 @@ int SetTimes(const char* path, const timespec times[2], fuse_file_info*) {
       if (time.tv_nsec == UTIME_NOW) return Clock::System().WallMillis();
       return time.tv_sec * 1000 + time.tv_nsec / 1'000'000;
     };
-    if (!mount.writers.empty()) {  // the end of a writing sets the time too: cp -p and tar set theirs before
-      TUSK_ASSIGN(const FileStatus file, fs->StatLink(path));
-      if (const auto writer = mount.writers.Find(file.inode)) TUSK_TRY(writer->Close());
-    }
+    // The end of a writing sets the time too, and cp -p and tar set theirs before.
+    TUSK_TRY(CloseWriterOf(mount, *fs, path));
     return fs->SetTimes(path, millis(times[1]), millis(times[0]));
   }));
 }
@@ -173,7 +180,9 @@ int SetXattr(const char* path, const char* name, const char* value, size_t size,
                                                   : XattrWrite::kAny;
   const int answer = Do("setxattr", path, [&](Mount& mount, const auto& fs) -> Status {
     const auto scope = AclOf(name);
-    if (!scope) return fs->SetXattr(path, {name, std::string(value, size)}, how);
+    // Only a closed file can have the record of an S3 object, and cp sets attributes before it closes its copy.
+    if (name == kObjectRecordXattr) TUSK_TRY(CloseWriterOf(mount, *fs, path));
+    if (!scope) return SetCopiedXattr(*fs, path, {name, std::string(value, size)}, how);
     TUSK_ASSIGN(const AclEntries entries, FromKernelAcl({value, size}, *scope, mount.users, mount.groups));
     return fs->ChangeAcl(path, AclChange::kReplace, entries);
   });

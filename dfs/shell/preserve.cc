@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "common/base/try.h"
+#include "dfs/client/copied_record.h"
 #include "dfs/shell/local_file.h"
 
 namespace tusk::dfs::shell {
@@ -77,9 +78,11 @@ Preserve ParsePreserve(std::string_view letters) {
 
 Status PreserveInDfs(FileSystem& fs, const FileStatus& source, const std::string& to, const Preserve& what) {
   if (what.xattrs) {
-    TUSK_ASSIGN(const std::vector<Xattr> xattrs, fs.GetXattrs(source.path, {}));
+    TUSK_ASSIGN(std::vector<Xattr> xattrs, fs.GetXattrs(source.path, {}));
+    ExtractObjectRecord(&xattrs);
     for (const Xattr& xattr : xattrs) TUSK_TRY(fs.SetXattr(to, xattr, XattrWrite::kAny));
   }
+  if (what.object_record) TUSK_TRY(CopyObjectRecord(fs, source, fs, to));
   if (what.permission) TUSK_TRY(fs.SetPermission(to, source.mode & kModeBits));
   if (what.acl && source.has_acl) {
     TUSK_ASSIGN(const AclStatus acl, fs.GetAcl(source.path));

@@ -13,6 +13,8 @@ namespace tusk::dfs::shell {
 
 struct Preserve {
   bool times = false, ownership = false, permission = false, acl = false, xattrs = false;
+  // The ETag and metadata of an S3 object, which only a source in the DFS can have.
+  bool object_record = false;
   bool any() const { return times || ownership || permission || acl || xattrs; }
 };
 // Of the letters t o p a x; none: times, ownership and permission, as Hadoop has it. An ACL brings the permission with it.

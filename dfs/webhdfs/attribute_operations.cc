@@ -2,6 +2,7 @@
 #include <array>
 
 #include "common/base/try.h"
+#include "dfs/client/copied_record.h"
 #include "dfs/webhdfs/file_json.h"
 #include "dfs/webhdfs/operation.h"
 
@@ -67,7 +68,7 @@ Status SetXattr(Call& call) {
   auto value = ParseXattrValue(call.parameters.Text("xattr.value"));
   if (!value.ok()) return InvalidParameter("xattr.value", call.parameters.Text("xattr.value"), value.status().message());
   const auto how = flags == kCreate ? XattrWrite::kCreate : flags == kReplace ? XattrWrite::kReplace : XattrWrite::kAny;
-  TUSK_TRY(call.fs.SetXattr(call.path, {call.parameters.Text("xattr.name"), std::move(*value)}, how));
+  TUSK_TRY(SetCopiedXattr(call.fs, call.path, {call.parameters.Text("xattr.name"), std::move(*value)}, how));
   return AnswerNothing(call);
 }
 

@@ -1,9 +1,12 @@
 #include "mapreduce/distcp/attributes.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "common/base/try.h"
+#include "dfs/client/copied_record.h"
 #include "dfs/protocol/erasure_code.h"
+#include "dfs/protocol/object_record.h"
 
 namespace tusk::mr::distcp {
 namespace {
@@ -15,8 +18,7 @@ Result<dfs::AclEntries> ExtendedAclOf(Store& store, const FileStatus& file) {
   return entries;
 }
 
-Result<std::vector<dfs::Xattr>> MissingXattrs(Store& from, const FileStatus& source, Store& to, const FileStatus& target) {
-  TUSK_ASSIGN(std::vector<dfs::Xattr> wanted, from.GetXattrs(source.path));
+Result<std::vector<dfs::Xattr>> MissingXattrs(std::vector<dfs::Xattr> wanted, Store& to, const FileStatus& target) {
   // These describe how HDFS stores a file, such as its encryption.
   std::erase_if(wanted, [](const dfs::Xattr& xattr) { return xattr.name.starts_with("raw."); });
   // Like a storage policy, this one depends on the cluster, and HDFS refuses the attribute.
@@ -27,10 +29,34 @@ Result<std::vector<dfs::Xattr>> MissingXattrs(Store& from, const FileStatus& sou
   return wanted;
 }
 
+// The record of a file ends with its version, which no copy shares.
+Result<bool> LacksObjectRecord(Store& from, const FileStatus& source, const std::string& record, Store& to,
+                               const std::string& path) {
+  if (record.empty()) return false;
+  TUSK_ASSIGN(std::vector<dfs::Xattr> xattrs, to.GetXattrs(path));
+  const std::string present = dfs::ExtractObjectRecord(&xattrs);
+  if (dfs::ObjectRecord::Of(present).fields != dfs::ObjectRecord::Of(record).fields) return true;
+  if (source.is_directory || from.Dfs() == nullptr || to.Dfs() == nullptr) return false;
+  TUSK_ASSIGN(const bool is_bound, dfs::HasBoundRecord(*to.Dfs(), path));
+  if (is_bound) return false;
+  return dfs::HasBoundRecord(*from.Dfs(), source.path);
+}
+
+// Tusk's WebHDFS binds the record itself, and HDFS only stores it.
+Status GiveObjectRecord(Store& from, const FileStatus& source, const std::string& record, Store& to, const std::string& path,
+                        const TargetBytes& bytes) {
+  if (to.Dfs() == nullptr) return to.SetXattr(path, {std::string(dfs::kObjectRecordXattr), record});
+  const auto is_exact_copy = [&]() -> Result<bool> {
+    if (!bytes.are_just_written || from.Dfs() == nullptr) return false;
+    return dfs::IsExactCopy(*from.Dfs(), source, record, *to.Dfs(), path);
+  };
+  return dfs::WriteCopiedRecord(*to.Dfs(), path, record, {is_exact_copy, bytes.meter});
+}
+
 }  // namespace
 
 Result<std::string> SyncAttributes(Store& from, const FileStatus& source, Store& to, const std::string& path,
-                                   const CopyOptions& options) {
+                                   const CopyOptions& options, const TargetBytes& bytes) {
   std::string different;
   if (options.preserved.empty() || !source.symlink.empty()) return different;
   TUSK_ASSIGN(const FileStatus target, source.is_directory ? to.Stat(path) : to.StatLink(path));
@@ -41,8 +67,12 @@ Result<std::string> SyncAttributes(Store& from, const FileStatus& source, Store&
     different += (different.empty() ? "" : ", ") + name;
     return options.compare_only ? OkStatus() : change().WithContext("cannot preserve the " + name);
   };
+  TUSK_ASSIGN(std::vector<dfs::Xattr> xattrs, from.GetXattrs(source.path));
+  const std::string record = dfs::ExtractObjectRecord(&xattrs);
+  TUSK_ASSIGN(const bool lacks_record, LacksObjectRecord(from, source, record, to, path));
+  TUSK_TRY(sync("S3 metadata", lacks_record, [&] { return GiveObjectRecord(from, source, record, to, path, bytes); }));
   if (options.Preserves(Attribute::kXattrs)) {
-    TUSK_ASSIGN(const std::vector<dfs::Xattr> missing, MissingXattrs(from, source, to, target));
+    TUSK_ASSIGN(const std::vector<dfs::Xattr> missing, MissingXattrs(std::move(xattrs), to, target));
     for (const dfs::Xattr& xattr : missing)
       TUSK_TRY(sync("attribute " + xattr.name, true, [&] { return to.SetXattr(path, xattr); }));
   }

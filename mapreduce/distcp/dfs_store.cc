@@ -15,6 +15,7 @@ class DfsStore final : public Store {
 
   std::string Uri() const override { return fs_->Uri(); }
   bool HasCompositeChecksum() const override { return true; }
+  dfs::FileSystem* Dfs() const override { return fs_.get(); }
 
   Result<FileStatus> Stat(const std::string& path) override { return fs_->Stat(path); }
   Result<FileStatus> StatLink(const std::string& path) override { return fs_->StatLink(path); }

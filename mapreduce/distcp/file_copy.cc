@@ -102,7 +102,7 @@ Status FileCopy::VerifySource(const FileStatus& source, const Digest& digest) {
 }
 
 Status FileCopy::Publish(const WorkItem& item, const std::string& temporary) {
-  TUSK_TRY(SyncAttributes(from_, item.source, to_, temporary, options_));
+  TUSK_TRY(SyncAttributes(from_, item.source, to_, temporary, options_, {.are_just_written = true, .meter = meter_}));
   return to_.Rename(temporary, item.target, true);
 }
 
@@ -148,7 +148,7 @@ Result<WorkResult> FileCopy::Upload(const WorkItem& item) {
 }
 
 Result<WorkResult> FileCopy::Keep(const WorkItem& item) {
-  TUSK_ASSIGN(std::string different, SyncAttributes(from_, item.source, to_, item.target, options_));
+  TUSK_ASSIGN(std::string different, SyncAttributes(from_, item.source, to_, item.target, options_, {.meter = meter_}));
   return WorkResult{.outcome = Outcome::kSkipped, .message = std::move(different)};
 }
 
@@ -180,7 +180,7 @@ Result<WorkResult> FileCopy::Append(const WorkItem& item) {
   target.length = item.source.length;
   const auto same = HaveSameBytes({from_, item.source}, {to_, target}, meter_);
   if (!same.ok() || !*same) return Copy(item);
-  TUSK_TRY(SyncAttributes(from_, item.source, to_, item.target, options_));
+  TUSK_TRY(SyncAttributes(from_, item.source, to_, item.target, options_, {.meter = meter_}));
   return WorkResult{Outcome::kAppended, end.length};
 }
 

@@ -41,6 +41,8 @@ class Store {
   virtual bool HasCompositeChecksum() const = 0;
   // An object store has no attributes, and of the changes only uploads, Mkdirs and Delete. Not every object has a checksum.
   virtual bool IsObjectStore() const { return false; }
+  // Returns null unless this is a Tusk cluster that is reached by its own protocol.
+  virtual dfs::FileSystem* Dfs() const { return nullptr; }
 
   virtual Result<FileStatus> Stat(const std::string& path) = 0;
   virtual Result<FileStatus> StatLink(const std::string& path) = 0;

@@ -15,6 +15,8 @@
 #include "common/storage/crc32c.h"
 #include "common/text/hex.h"
 #include "dfs/client/admin.h"
+#include "dfs/client/copied_record.h"
+#include "dfs/protocol/object_record.h"
 #include "dfs/protocol/path.h"
 #include "mapreduce/distcp/parallel.h"
 
@@ -32,6 +34,13 @@ void TurnIntoPlaceholder(Entry& entry) {
   entry.blocks.clear();
   entry.xattrs.clear();
   entry.acl.clear();
+}
+
+// The index has the original's blocks, and so its version.
+Status RestoreObjectRecord(dfs::FileSystem& files, const Entry& entry, const std::string& record) {
+  const std::string version = dfs::FileVersion(entry.length, entry.blocks.empty() ? dfs::Block() : entry.blocks.back().block);
+  const bool was_bound = dfs::ObjectRecord::Of(record).version == version;
+  return dfs::WriteCopiedRecord(files, entry.path, record, {.is_exact_copy = [was_bound] { return was_bound; }});
 }
 
 Status ForEachInParallel(const Segment& entries, const std::function<Status(size_t)>& visit) {
@@ -53,7 +62,11 @@ Status MakeSubdirectory(dfs::FileSystem& files, const std::string& path) {
 }
 
 Status SetExtendedAttributes(dfs::FileSystem& files, const Entry& entry) {
-  for (const dfs::Xattr& xattr : entry.xattrs) TUSK_TRY(files.SetXattr(entry.path, xattr, dfs::XattrWrite::kAny));
+  for (const dfs::Xattr& xattr : entry.xattrs) {
+    const bool is_record = xattr.name == dfs::kObjectRecordXattr;
+    TUSK_TRY(is_record ? RestoreObjectRecord(files, entry, xattr.value)
+                       : files.SetXattr(entry.path, xattr, dfs::XattrWrite::kAny));
+  }
   if (entry.storage_policy != 0) {
     TUSK_TRY(files.SetStoragePolicy(entry.path, entry.storage_policy));
     TUSK_TRY(files.SatisfyStoragePolicy(entry.path));

@@ -40,7 +40,9 @@ void RunCp(Shell& shell, const Arguments& arguments) {
     trees.push_back({source, *to});
   }
   DfsSource from(shell.fs());
-  DfsTarget to(shell.fs(), {.overwrite = arguments.Has("f"), .direct = arguments.Has("d")}, ParsePreserve(arguments.Value("p")));
+  Preserve preserve = ParsePreserve(arguments.Value("p"));
+  preserve.object_record = true;
+  DfsTarget to(shell.fs(), {.overwrite = arguments.Has("f"), .direct = arguments.Has("d")}, preserve);
   CopyTrees(shell, options, trees, from, to);
 }
 

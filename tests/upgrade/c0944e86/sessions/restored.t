@@ -19,3 +19,10 @@ A new cluster has the encoded files, the objects' bytes and the numerics of the 
   1|20.000|19.90
   1.50
   2.000
+
+Corrected: the release gave restored objects another ETag and no metadata.
+
+  $ for key in 2027/10:00.txt joined; do curl -fsSI "http://$SUBNET.254:9878/notes/$key" | tr -d '\r' | grep -iE '^(etag|x-amz-meta)' | LC_ALL=C sort; done
+  ETag: "b1946ac92492d2347c6235b4d2611184"
+  x-amz-meta-source: web
+  ETag: "b1be893c7c1e382af9c45fc6f952522f-1"
