@@ -6,6 +6,7 @@ tusk_library(dfs_mount
     directory_cursor.cc
     file_operations.cc
     file_writer.cc
+    hidden_files.cc
     id_names.cc
     mount.cc
     name_operations.cc

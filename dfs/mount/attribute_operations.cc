@@ -50,6 +50,14 @@ Status LearnLength(Mount& mount, FileSystem& fs, const std::string& path, FileSt
   return OkStatus();
 }
 
+// Before Linux 6.6, a write with direct_io leaves the pages that readers have cached. Only a new time makes the kernel drop them.
+void SetTimeOfLastWrite(Mount& mount, InodeId file, struct stat* status) {
+  constexpr int64_t kNanosASecond = 1'000'000'000;
+  const auto writer = mount.writers.Find(file);
+  const int64_t time_ns = writer ? writer->written_at_ns() : 0;
+  if (time_ns != 0) status->st_mtim = status->st_ctim = timespec{time_ns / kNanosASecond, time_ns % kNanosASecond};
+}
+
 int GetAttributes(const char* path, struct stat* status, fuse_file_info* info) {
   return Do("getattr", path, [&](Mount& mount, const auto& fs) -> Status {
     auto created = info != nullptr ? reinterpret_cast<OpenFile*>(info->fh)->TakeCreated() : std::nullopt;
@@ -58,6 +66,7 @@ int GetAttributes(const char* path, struct stat* status, fuse_file_info* info) {
       TUSK_TRY(LearnLength(mount, *fs, path, *created));
     }
     *status = ToStat(*created, mount);
+    SetTimeOfLastWrite(mount, created->inode, status);
     return OkStatus();
   });
 }

@@ -11,7 +11,12 @@ OpenFile& FileOf(const fuse_file_info* info) { return *reinterpret_cast<OpenFile
 
 constexpr uint8_t kRead = 4, kWrite = 2;  // of FileSystem::CheckAccess
 
-void Give(fuse_file_info* info, std::unique_ptr<OpenFile> file) { info->fh = reinterpret_cast<uint64_t>(file.release()); }
+void Give(fuse_file_info* info, std::unique_ptr<OpenFile> file) {
+  // The pages of a shared mapping would be written back in the middle of the file, when no call is left that could report the
+  // refusal. Only a descriptor for both reading and writing can have such a mapping, and with direct_io, mmap itself fails.
+  if ((info->flags & O_ACCMODE) == O_RDWR) info->direct_io = 1;
+  info->fh = reinterpret_cast<uint64_t>(file.release());
+}
 
 std::shared_ptr<FileWriter> WriterOf(Mount& mount, const std::shared_ptr<FileSystem>& fs, InodeId file) {
   return mount.writers.Join(file, std::make_shared<FileWriter>(fs, file, nullptr));

@@ -1,6 +1,7 @@
 #include "dfs/mount/file_writer.h"
 
 #include <algorithm>
+#include <chrono>
 #include <vector>
 
 #include "common/base/try.h"
@@ -40,6 +41,7 @@ Status FileWriter::Write(const std::string& path, std::optional<uint64_t> offset
   if (offset) TUSK_TRY(WriteZeros(*offset - end));
   const Status written = out_->Write(bytes);
   length_ = static_cast<int64_t>(out_->position());
+  written_at_ns_ = std::chrono::nanoseconds(std::chrono::system_clock::now().time_since_epoch()).count();
   return written;
 }
 
@@ -120,6 +122,7 @@ Status FileWriter::CloseNow() {
   Status closed = out_->Close();
   out_.reset();
   written_ = false;
+  written_at_ns_ = 0;
   length_ = kClosed;
   return closed;
 }

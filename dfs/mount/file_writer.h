@@ -41,6 +41,8 @@ class FileWriter {
   InodeId file() const { return file_; }
   // While it is open here, which is more than the NameNode knows; without waiting for a write.
   std::optional<uint64_t> length() const;
+  // The time of the last Write, since the epoch, or 0. The NameNode learns of a change only when the file is closed.
+  int64_t written_at_ns() const { return written_at_ns_; }
 
  private:
   Status Open(const std::string& path, std::optional<uint64_t> offset);
@@ -54,6 +56,7 @@ class FileWriter {
   bool written_ = false;  // since out_ was opened
   static constexpr int64_t kClosed = -1;
   std::atomic<int64_t> length_{kClosed};
+  std::atomic<int64_t> written_at_ns_{0};
 };
 
 }  // namespace tusk::dfs::mount

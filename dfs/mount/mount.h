@@ -14,6 +14,7 @@
 #include "common/base/errno_code.h"
 #include "dfs/client/users.h"
 #include "dfs/mount/fuse.h"
+#include "dfs/mount/hidden_files.h"
 #include "dfs/mount/id_names.h"
 #include "dfs/mount/open_file.h"
 
@@ -29,6 +30,7 @@ struct Mount {
   IdNames users = IdNames::UsersOfThisMachine();
   IdNames groups = IdNames::GroupsOfThisMachine();
   Writers writers;
+  HiddenFiles hidden;
 };
 
 // Of the operation that runs on this thread.

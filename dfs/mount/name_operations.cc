@@ -31,28 +31,26 @@ int ReadSymlink(const char* path, char* buffer, size_t size) {
   });
 }
 
-Status DeleteOne(FileSystem& fs, const std::string& path, Trash trash) {
-  TUSK_ASSIGN(const Removal removal, fs.Delete(path, false, trash));
-  return removal.existed ? OkStatus() : NotFound(path + " does not exist");
-}
-
 int RemoveFile(const char* path) {
-  // libfuse has renamed what was still open to a name of its own, and removes it when it is closed.
-  const bool hidden = PathName(path).starts_with(".fuse_hidden");
-  return Do("unlink", path, [&](Mount&, const auto& fs) { return DeleteOne(*fs, path, hidden ? Trash::kSkip : Trash::kUse); });
+  return Do("unlink", path, [&](Mount& mount, const auto& fs) { return mount.hidden.Delete(*fs, path); });
 }
 
 int RemoveDirectory(const char* path) {
-  return Do("rmdir", path, [&](Mount&, const auto& fs) { return DeleteOne(*fs, path, Trash::kSkip); });
+  return Do("rmdir", path, [&](Mount&, const auto& fs) -> Status {
+    TUSK_ASSIGN(const Removal removal, fs->Delete(path, false, Trash::kSkip));
+    return removal.existed ? OkStatus() : NotFound(std::string(path) + " does not exist");
+  });
 }
 
 int RenameTo(const char* from, const char* to, unsigned flags) {
-  return Do("rename", from, [&](Mount&, const auto& fs) -> Status {
+  return Do("rename", from, [&](Mount& mount, const auto& fs) -> Status {
     const bool replace = (flags & RENAME_NOREPLACE) == 0;
     if ((flags & ~static_cast<unsigned>(RENAME_NOREPLACE)) != 0) {
       return InvalidArgument(std::string(from) + " and " + to + " cannot change places");
     }
-    return fs->Rename(from, to, replace ? Existing::kReplace : Existing::kRefuse);
+    TUSK_TRY(fs->Rename(from, to, replace ? Existing::kReplace : Existing::kRefuse));
+    mount.hidden.NoteRename(fs, from, to);
+    return OkStatus();
   });
 }
 
