@@ -6,8 +6,8 @@
 
 #include <array>
 #include <cerrno>
-
 #include <mutex>
+
 #include "common/base/local_failure.h"
 #include "common/base/login_name.h"
 #include "common/base/try.h"

@@ -14,6 +14,12 @@ TEST(CurrentAccount, ATaskDoesNotLearnTheCredentialsFile) {
   EXPECT_EQ(handed.retry_time_ms, 7);
 }
 
+TEST(CurrentAccount, AMissingCredentialsFileIsNotAMissingObject) {
+  const Account loaded{.credentials_file = "/no/such/keys"};
+  CurrentAccount account(loaded);
+  EXPECT_EQ(account.Renew(loaded).status().code(), Code::kIoError);
+}
+
 TEST(CurrentAccount, ATaskTakesOnlyKeysFromTheSupplyAndOnlyOnceForAllItsThreads) {
   const Account old{.endpoint = "https://own", .session_token = "old"};
   CurrentAccount account(old);
