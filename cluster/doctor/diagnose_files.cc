@@ -73,6 +73,11 @@ void DiagnoseStripes(const boost::json::object& status, std::vector<Finding>* fi
                          std::string(degraded == 1 ? "is" : "are") + " degraded" + left, because,
                          "tusk ec status    (a single missing block is rebuilt after ec.repair_delay)"});
   }
+  if (const uint64_t dependent = Blocks(coding, "rack_dependent"); dependent > 0 && degraded == 0) {
+    findings->push_back({Severity::kWarning, "stripes-depend-on-rack", Count(dependent, "stripe"),
+                         "would not survive the loss of a rack", "copies to other racks are under way, or find no room there",
+                         "tusk ec status    (if this lasts, add DataNodes or free space in the smaller racks)"});
+  }
   if (const std::string obstacle = text::TextOf(coding, "obstacle"); !obstacle.empty()) {
     const uint64_t waiting = Blocks(coding, "waiting_bytes");
     findings->push_back(

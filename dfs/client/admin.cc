@@ -84,6 +84,7 @@ ClusterReport ReportFromWire(wire::ClusterReportReply::Reader from) {
   report.safe_mode_reason = from.getSafeModeReason().cStr();
   report.epoch = from.getEpoch();
   report.erasure = ErasureFromWire(from.getErasure());
+  report.rack_dependent_stripes = from.getRackDependentStripes();
   return report;
 }
 

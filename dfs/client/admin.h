@@ -48,6 +48,7 @@ struct ClusterReport {
   std::string safe_mode_reason;
   uint64_t epoch = 0;
   ErasureReport erasure{};
+  uint64_t rack_dependent_stripes = 0;  // can be decoded, but not without one of the cluster's several racks
 };
 
 struct SafeModeState {

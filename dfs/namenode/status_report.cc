@@ -48,14 +48,14 @@ void ToJson(const Core& core, NodeIndex index, JsonWriter& json) {
   });
 }
 
-void ToJson(const ErasureReport& report, JsonWriter& json) {
+void ToJson(const ErasureReport& report, uint64_t rack_dependent_stripes, JsonWriter& json) {
   json.Object([&] {
     json.Add("policies", report.policies, "stripes", report.stripes, "data_bytes", report.data_bytes);
     json.Add("parity_bytes", report.parity_bytes, "deleted_bytes", report.deleted_bytes);
     json.Add("replicated_bytes", report.replicated_bytes, "saved_bytes", report.saved_bytes());
     json.Add("encoding", report.encoding, "dissolving", report.dissolving, "degraded", report.degraded, "lost", report.lost);
     json.Add("margin", int{report.margin}, "waiting_bytes", report.waiting_bytes, "counting", report.is_counting);
-    json.Add("obstacle", report.obstacle);
+    json.Add("obstacle", report.obstacle, "rack_dependent", rack_dependent_stripes);
   });
 }
 
@@ -134,7 +134,8 @@ std::string StatusJson(const Core& core, const RecentEvents& events, int64_t sta
     json.Add("capacity_bytes", space.capacity, "used_bytes", space.used, "remaining_bytes", space.remaining);
     json.Add("safe_mode", core.safe_mode.on(), "safe_mode_reason", core.safe_mode.reason());
     json.Add("awaits_confirmation", core.safe_mode.awaits_confirmation(), "unknown_replicas", core.blocks.orders.Retained());
-    json.Add("erasure_coding", [&] { ToJson(core.erasure.Report(core), json); });
+    json.Add("erasure_coding",
+             [&] { ToJson(core.erasure.Report(core), core.blocks.blocks().counts().rack_dependent_stripes, json); });
     if (const auto backup = RecordOfBackups(core)) {
       const int64_t now_ms = core.clock.WallMillis();
       json.Add("backup_id", backup->id, "backup_state", backup->state, "backup_age_ms", backup->AgeMs(now_ms), "backup_is_old",

@@ -553,6 +553,7 @@ struct ClusterReportReply {
     obstacle @12 :Text;
     counting @13 :Bool;
   }
+  rackDependentStripes @16 :UInt64;  # can be decoded, but not without one of the cluster's several racks
 }
 
 struct NodeAdminRequest {  # decommission, maintenance, back to service: kept in the namespace's state. errors: notFound (no such node; the message lists them)

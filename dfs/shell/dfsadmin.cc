@@ -201,7 +201,7 @@ std::string AdminReportJson(const ClusterReport& report, const NodeFilter& filte
     json.Add("under_replicated", report.under_replicated, "over_replicated", report.over_replicated, "missing", report.missing);
     json.Add("corrupt_replicas", report.corrupt_replicas, "pending_replication", report.pending_replication);
     json.Add("pending_deletion", report.pending_deletion, "moving", report.moving, "open_files", report.open_files);
-    if (report.erasure.stripes > 0) json.Object("erasure_coding", [&] { AddErasureReport(report.erasure, json); });
+    if (report.erasure.stripes > 0) json.Object("erasure_coding", [&] { AddErasureReport(report, json); });
     json.Array("nodes", JsonWriter::kLines, [&] {
       for (const NodeReport& node : report.nodes) {
         if (IsWanted(node, filter)) json.Object([&] { AddNode(node, json); });

@@ -141,6 +141,7 @@ std::string Encode(const StoredBlock& block) {
   if (block.role == StripeRole::kNone) return out.Take();
   out.Number(static_cast<uint8_t>(block.role));
   out.Signed(block.stripe_offset);
+  if (block.has_fatal_rack) out.Number(1);
   return out.Take();
 }
 
@@ -173,6 +174,7 @@ std::optional<StoredBlock> DecodeStoredBlock(std::string_view bytes) {
       if (role == 0 || role > static_cast<uint8_t>(StripeRole::kUnverified)) return std::nullopt;
       block.role = static_cast<StripeRole>(role);
       block.stripe_offset = in.Signed();
+      block.has_fatal_rack = in.ok() && !in.AtEnd() && in.Number() != 0;
     }
   }
   if (!in.AtEnd()) return std::nullopt;
@@ -194,6 +196,7 @@ std::string Encode(const BlockCounts& counts) {
   if (counts.stripes() == 0) return out.Take();
   for (const uint64_t stripes : counts.stripes_by_margin) out.Number(stripes);
   out.Number(counts.degraded_stripes);
+  if (counts.rack_dependent_stripes > 0) out.Number(counts.rack_dependent_stripes);
   return out.Take();
 }
 
@@ -213,6 +216,7 @@ std::optional<BlockCounts> DecodeBlockCounts(std::string_view bytes) {
   if (in.ok() && !in.AtEnd()) {
     for (uint64_t& stripes : counts.stripes_by_margin) stripes = in.Number();
     counts.degraded_stripes = in.Number();
+    if (in.ok() && !in.AtEnd()) counts.rack_dependent_stripes = in.Number();
   }
   if (!in.AtEnd()) return std::nullopt;
   return counts;

@@ -72,6 +72,7 @@ struct StoredBlock {
   OpenBlock open{};  // when kOpen
   StripeRole role = StripeRole::kNone;
   int64_t stripe_offset = 0;  // its stripe's id minus its own
+  bool has_fatal_rack = false;
   bool operator==(const StoredBlock&) const = default;
 };
 
@@ -91,6 +92,7 @@ struct BlockCounts {
   // Committed stripes by their margin (StripeStatus), from -1 on, and those that can be decoded but lack some of their margin.
   std::array<uint64_t, kMaxParity + 2> stripes_by_margin{};
   uint64_t degraded_stripes = 0;
+  uint64_t rack_dependent_stripes = 0;  // can be decoded, but not without one of the cluster's several racks
   uint64_t stripes() const { return std::accumulate(stripes_by_margin.begin(), stripes_by_margin.end(), uint64_t{0}); }
   bool operator==(const BlockCounts&) const = default;
 };

@@ -74,6 +74,7 @@ BlockEntry BlockTable::Decode(BlockId id, std::string_view bytes) {
   entry.counted = stored->state != BlockState::kOpen;
   entry.replicas = std::move(stored->replicas);
   entry.role = stored->role;
+  entry.has_fatal_rack = stored->has_fatal_rack;
   if (entry.role != StripeRole::kNone) entry.stripe = BlockId(id.value() + static_cast<uint64_t>(stored->stripe_offset));
   for (size_t i = 0; i < copies_.size(); ++i) {
     if (copies_[i].contains(id)) entry.queue = static_cast<int8_t>(i);
@@ -128,6 +129,7 @@ void BlockTable::Count(BlockEntry& entry, int64_t by) {
   } else if (entry.role == StripeRole::kAuxiliary && entry.id == entry.stripe) {
     counts_.stripes_by_margin.at(entry.degree) += add;
     if (entry.degree > 0 && !entry.safe) counts_.degraded_stripes += add;
+    if (entry.has_fatal_rack) counts_.rack_dependent_stripes += add;
   }
   switch (entry.state) {
     case BlockState::kMissing: counts_.missing += add; break;
@@ -173,6 +175,7 @@ void BlockTable::Write(const BlockEntry& entry) {
   stored.degree = entry.degree;
   stored.replicas = entry.replicas;
   stored.role = entry.role;
+  stored.has_fatal_rack = entry.has_fatal_rack;
   if (entry.role != StripeRole::kNone) stored.stripe_offset = static_cast<int64_t>(entry.stripe.value() - entry.id.value());
   if (entry.state == BlockState::kOpen) {
     if (const auto it = open.find(entry.id); it != open.end()) stored.open = it->second;

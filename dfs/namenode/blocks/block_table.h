@@ -42,6 +42,8 @@ struct BlockEntry {
   bool surplus_queued = false;  // for deletions
   // The degree of an auxiliary member is its stripe's margin plus one, and it is safe while the stripe has its whole margin.
   StripeRole role = StripeRole::kNone;
+  // Of a stripe's first parity block: the cluster has several racks, and the stripe would not survive the loss of one of them.
+  bool has_fatal_rack = false;
   BlockId stripe;
 
   // How many replicas it needs.

@@ -1,6 +1,7 @@
 #include "dfs/namenode/blocks/replication_planner.h"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <optional>
 #include <set>
@@ -14,6 +15,9 @@ namespace {
 // Targets of one copy: a long pipeline breaks easily, and with each copy there are more sources.
 constexpr size_t kFewTargets = 4;
 constexpr size_t kManyTargets = 16;
+
+constexpr std::array kLastingTypes{StorageType::kDisk, StorageType::kArchive, StorageType::kSsd};
+constexpr StoragePolicy kAnyLastingType{kNoStoragePolicy, "ANY", {kLastingTypes.data(), 1}, {}, kLastingTypes};
 
 bool Contains(const std::vector<NodeIndex>& nodes, NodeIndex node) {
   return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
@@ -98,13 +102,16 @@ class Planner {
     sampled_receivers_ = receivers_.size();
   }
 
+  bool MayGetCopy(const PlannerBlock& block, bool spread, NodeIndex node) const {
+    return !Contains(block.live, node) && !Contains(block.corrupt, node) && !Contains(block.pending, node) &&
+           !Contains(block.deleting, node) && !Contains(block.failed, node) &&
+           (!spread || nodes_[node].rack != nodes_[block.live[0]].rack);
+  }
+
   // Nothing: the node may not get a copy of this block.
   std::optional<TargetCandidate> DescribeTarget(const PlannerBlock& block, bool spread, NodeIndex node) const {
     const PlannerNode& at = nodes_[node];
-    if (at.free_receives == 0 || Contains(block.live, node) || Contains(block.corrupt, node) || Contains(block.pending, node) ||
-        Contains(block.deleting, node) || Contains(block.failed, node) || (spread && at.rack == nodes_[block.live[0]].rack)) {
-      return std::nullopt;
-    }
+    if (at.free_receives == 0 || !MayGetCopy(block, spread, node)) return std::nullopt;
     return TargetCandidate{{node, at.host, at.rack, at.remaining, at.transfers, at.slow},
                            at.room.value_or(StorageRoom{at.remaining})};
   }
@@ -147,7 +154,7 @@ class Planner {
     for (const NodeIndex node : block.pending) request.where.taken_racks.push_back(nodes_[node].rack);
     request.where.count = std::min(count, std::clamp(block.live.size(), kFewTargets, kManyTargets));
     request.where.block_bytes = block.block.length;
-    request.policy = block.policy != nullptr ? block.policy : FindStoragePolicy(kHotPolicy);
+    request.policy = &PolicyForCopy(block, nodes_, [&](NodeIndex node) { return MayGetCopy(block, spread, node); });
     request.replication = request.there.size() + request.where.count;
     request.creating = false;
     std::vector<NodeIndex> targets;
@@ -241,6 +248,24 @@ class Planner {
 };
 
 }  // namespace
+
+bool HasRoomUnder(const StoragePolicy& policy, const PlannerNode& node, uint64_t length) {
+  const StorageRoom room = node.room.value_or(StorageRoom{node.remaining});
+  const auto has_room = [&](StorageType type) {
+    return type != StorageType::kRamDisk && RoomOn(room, type) >= std::max<uint64_t>(length, 1);
+  };
+  return std::ranges::any_of(policy.types, has_room) || std::ranges::any_of(policy.replication_fallbacks, has_room);
+}
+
+const StoragePolicy& PolicyForCopy(const PlannerBlock& block, std::span<const PlannerNode> nodes,
+                                   const std::function<bool(NodeIndex)>& allows) {
+  if (block.policy == nullptr) return StoragePolicyOrHot(kHotPolicy);
+  for (size_t i = 0; i < nodes.size(); ++i) {
+    const bool has_room = TakesReplicas(nodes[i]) && HasRoomUnder(*block.policy, nodes[i], block.block.length);
+    if (has_room && allows(static_cast<NodeIndex>(i))) return *block.policy;
+  }
+  return kAnyLastingType;
+}
 
 ReplicationPlan PlanReplication(std::span<const PlannerBlock> blocks, std::vector<PlannerNode> nodes, Random& random) {
   Planner planner(std::move(nodes), random);

@@ -16,6 +16,7 @@
 // Thread:     pure function.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <span>
 #include <string>
@@ -66,6 +67,13 @@ struct PlannerBlock {
   std::vector<StorageType> live_types{};  // that `live` lie on; none: all on disks
   std::vector<NodeIndex> misplaced{};     // of `live`: the policy would rather have them elsewhere
 };
+
+// Whether the node has room for a copy on a type of storage that the policy wants or falls back to.
+bool HasRoomUnder(const StoragePolicy& policy, const PlannerNode& node, uint64_t length);
+// Returns the block's storage policy if a node that `allows` accepts has room under it, however busy that node is. Otherwise it
+// returns one that takes any lasting type, because a replica on the wrong type is better than none.
+const StoragePolicy& PolicyForCopy(const PlannerBlock& block, std::span<const PlannerNode> nodes,
+                                   const std::function<bool(NodeIndex)>& allows);
 
 struct TransferDecision {
   Block block;

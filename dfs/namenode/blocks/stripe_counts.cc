@@ -6,7 +6,7 @@
 //   without a keeper (stripe_placement.h) on a node that stays  under-replicated
 //   only on a node in maintenance, while the nodes in service   under-replicated
 //   cannot decode the stripe
-//   with several replicas on nodes in service                   over-replicated
+//   with a spare replica on a node in service                   over-replicated
 #include <glog/logging.h>
 
 #include <algorithm>
@@ -108,7 +108,10 @@ void BlockTable::ClassifyMembers(const Stripe& stripe, std::span<BlockEntry* con
     for (BlockEntry* entry : members) entry->state = BlockState::kOk;
     return;
   }
-  const int margin = MarginOf(stripe.code, SitesOf(stripe, IsReadable));
+  const MemberSites readable = SitesOf(stripe, IsReadable);
+  const int margin = MarginOf(stripe.code, readable);
+  members[stripe.code.data]->has_fatal_rack = margin >= 0 && racks_ > 1 && !SurvivesRackLoss(stripe.code, readable);
+  const MemberSites kept = WithoutSpareReplicas(stripe.code, SitesOf(stripe, IsServing), PerRack(stripe.code));
   const auto failures = static_cast<uint8_t>(margin + 1);
   const Keepers keepers = ChooseKeepers(SitesOf(stripe, IsStaying), kAnyPerRack);
   const auto serving = std::ranges::count_if(members, [this](const BlockEntry* entry) { return TallyOf(*entry).in_service > 0; });
@@ -121,7 +124,7 @@ void BlockTable::ClassifyMembers(const Stripe& stripe, std::span<BlockEntry* con
     } else if (!is_missing) {
       const size_t in_service = TallyOf(entry).in_service;
       const bool is_lacking = !keepers.of_member[i] || (in_service == 0 && serving < stripe.code.data);
-      entry.state = is_lacking ? BlockState::kUnder : in_service > 1 ? BlockState::kOver : BlockState::kOk;
+      entry.state = is_lacking ? BlockState::kUnder : in_service > kept[i].size() ? BlockState::kOver : BlockState::kOk;
     }
     const bool is_auxiliary = entry.role == StripeRole::kAuxiliary;
     entry.degree = is_auxiliary ? failures : std::max(entry.degree, failures);
@@ -139,8 +142,11 @@ void BlockTable::QueueStripe(const Stripe& stripe, std::span<BlockEntry* const> 
     is_untidy = is_untidy || entry->state == BlockState::kOver || corrupt.contains(entry->id);
   }
   if (is_lacking) return SetStripeQueue(stripe.id(), StatusOf(stripe).margin + 1 < stripe.code.parity ? 0 : 1);
-  if (!is_untidy && racks_ > 1 && RoomFor(stripe.code) >= members.size()) {
-    is_untidy = !ChooseKeepers(SitesOf(stripe, IsStaying), PerRack(stripe.code)).is_complete();
+  if (!is_untidy && racks_ > 1) {
+    const MemberSites staying = SitesOf(stripe, IsStaying);
+    const bool can_spread = RoomFor(stripe.code) >= members.size();
+    is_untidy =
+        can_spread ? !ChooseKeepers(staying, PerRack(stripe.code)).is_complete() : !SurvivesRackLoss(stripe.code, staying);
   }
   SetStripeQueue(stripe.id(), is_untidy && stripe.state == StripeState::kActive ? std::optional<size_t>(2) : std::nullopt);
 }
@@ -163,8 +169,10 @@ bool BlockTable::HoldsBack(const BlockEntry& member, NodeOrder order) const {
   }
   // A node that is down for maintenance may never return.
   if (const ReplicaTally tally = TallyOf(member); tally.in_service + tally.maintenance == 0) return true;
-  const bool keeps_rack_rule = SurvivesRackLoss(stripe->code, SitesOf(*stripe, IsReadable));
+  const MemberSites readable = SitesOf(*stripe, IsReadable);
   const MemberSites staying = SitesOf(*stripe, IsStaying);
+  if (racks_ > 1 && SurvivesRackLoss(stripe->code, readable) && !SurvivesRackLoss(stripe->code, staying)) return true;
+  const bool keeps_rack_rule = ChooseKeepers(readable, PerRack(stripe->code)).is_complete();
   const Keepers keepers = ChooseKeepers(staying, keeps_rack_rule ? PerRack(stripe->code) : kAnyPerRack);
   // This member may have taken the place of another one.
   for (size_t i = 0; i < staying.size(); ++i) {
@@ -178,6 +186,7 @@ std::optional<Keepers> BlockTable::KeepersAtRest(const Stripe& stripe) const {
   for (const StripeMember& member : stripe.members) {
     const BlockEntry& entry = *Find(member.block.id);
     if (entry.state != BlockState::kOk || pending.contains(entry.id) || corrupt.contains(entry.id)) return std::nullopt;
+    if (TallyOf(entry).in_service > 1) return std::nullopt;
   }
   Keepers keepers = ChooseKeepers(SitesOf(stripe, IsServing), kAnyPerRack);
   if (!keepers.is_complete()) return std::nullopt;

@@ -2,6 +2,7 @@
 #include "dfs/namenode/blocks/stripe_placement.h"
 
 #include <algorithm>
+#include <iterator>
 
 namespace tusk::dfs::namenode {
 namespace {
@@ -56,6 +57,26 @@ class KeeperSearch {
   boost::container::small_vector<NodeIndex, 32> visited_;
 };
 
+bool LiesOutside(const Sites& sites, uint16_t rack) {
+  return std::ranges::any_of(sites, [rack](Site site) { return site.rack != rack; });
+}
+
+bool IsFatalRack(ErasureCode code, const MemberSites& members, uint16_t rack) {
+  return std::ranges::count_if(members, [rack](const Sites& sites) { return LiesOutside(sites, rack); }) < code.data;
+}
+
+bool IsSpareReplica(ErasureCode code, const MemberSites& members, size_t per_rack, size_t index, Site site) {
+  MemberSites without = members;
+  without[index].erase(std::ranges::find(without[index], site));
+  if (without[index].empty()) return false;
+  const bool guards_rack = LiesInFatalRack(code, without, index) && !LiesInFatalRack(code, members, index);
+  if (per_rack != kAnyPerRack && guards_rack) return false;
+  const auto has_same_keepers = [&](size_t limit) {
+    return ChooseKeepers(without, limit).size() == ChooseKeepers(members, limit).size();
+  };
+  return has_same_keepers(per_rack) && has_same_keepers(kAnyPerRack);
+}
+
 }  // namespace
 
 size_t Keepers::size() const {
@@ -90,19 +111,34 @@ int MarginOf(ErasureCode code, const MemberSites& members) {
 }
 
 bool SurvivesRackLoss(ErasureCode code, const MemberSites& members) {
-  const auto left_without = [&members](uint16_t rack) {
-    return std::ranges::count_if(members, [rack](const Sites& sites) {
-      return std::ranges::any_of(sites, [rack](Site site) { return site.rack != rack; });
-    });
-  };
   bool has_replica = false;
   for (const Sites& sites : members) {
     for (const Site site : sites) {
-      if (left_without(site.rack) < code.data) return false;
+      if (IsFatalRack(code, members, site.rack)) return false;
       has_replica = true;
     }
   }
   return has_replica;
+}
+
+bool LiesInFatalRack(ErasureCode code, const MemberSites& members, size_t index) {
+  const Sites& sites = members[index];
+  return !sites.empty() && !LiesOutside(sites, sites.front().rack) && IsFatalRack(code, members, sites.front().rack);
+}
+
+MemberSites WithoutSpareReplicas(ErasureCode code, MemberSites members, size_t per_rack) {
+  if (std::ranges::all_of(members, [](const Sites& sites) { return sites.size() <= 1; })) return members;
+  if (const Keepers keepers = ChooseKeepers(members, per_rack); keepers.is_complete()) {
+    for (size_t i = 0; i < members.size(); ++i) members[i].assign(1, *keepers.of_member[i]);
+    return members;
+  }
+  for (size_t i = 0; i < members.size(); ++i) {
+    Sites& sites = members[i];
+    for (auto at = std::ssize(sites) - 1; at >= 0; --at) {
+      if (IsSpareReplica(code, members, per_rack, i, sites.begin()[at])) sites.erase(sites.begin() + at);
+    }
+  }
+  return members;
 }
 
 size_t RoomForMembers(ErasureCode code, std::span<const size_t> nodes_by_rack) {

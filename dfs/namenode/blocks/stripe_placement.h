@@ -1,7 +1,8 @@
 // Where the members of a stripe have to lie: each on a node of its own and, in a cluster of several racks, at most as many in
 // one rack as the stripe has parity blocks. Then the stripe survives the loss of that many nodes, or of a rack.
 //
-// A member may have several replicas, as it has just after encoding. The one that counts for this rule is its keeper.
+// A member may have several replicas, as it has just after encoding. The one that counts for this rule is its keeper. Where
+// the racks have too few nodes for the rule, some members keep a second replica in another rack, which may share a node.
 //
 // Thread: pure functions.
 #pragma once
@@ -45,6 +46,10 @@ Keepers ExtendKeepers(const MemberSites& members, Keepers keepers);
 int MarginOf(ErasureCode code, const MemberSites& members);
 // Whether the stripe can be decoded after the loss of any one rack.
 bool SurvivesRackLoss(ErasureCode code, const MemberSites& members);
+// Whether all replicas of this member lie in one rack, without which the stripe cannot be decoded.
+bool LiesInFatalRack(ErasureCode code, const MemberSites& members, size_t index);
+// Leaves out the replicas that add nothing to the stripe's safety, the least preferred ones first.
+MemberSites WithoutSpareReplicas(ErasureCode code, MemberSites members, size_t per_rack);
 // How many members the rule allows in a cluster with so many nodes in each rack.
 size_t RoomForMembers(ErasureCode code, std::span<const size_t> nodes_by_rack);
 

@@ -4,6 +4,8 @@
 #include <functional>
 #include <tuple>
 
+#include "common/fault/rare_branch.h"
+
 namespace tusk::dfs::namenode {
 namespace {
 
@@ -11,6 +13,8 @@ namespace {
 constexpr size_t kMemberCandidates = 24;
 
 bool Lists(const std::vector<NodeIndex>& nodes, NodeIndex node) { return std::ranges::count(nodes, node) > 0; }
+
+bool IsLiveNode(const PlannerNode& node) { return node.live; }
 
 size_t CountReadable(const PlannerStripe& stripe) {
   return static_cast<size_t>(
@@ -28,7 +32,7 @@ class StripePlanner {
   }
 
   void Add(const PlannerStripe& stripe) {
-    const size_t orders_before = plan_.rebuilds.size() + plan_.transfers.size();
+    const size_t orders_before = CountOrders();
     MemberSites sites = FutureSites(stripe);
     // Members that cannot be read come first.
     for (const bool is_readable : {false, true}) {
@@ -39,8 +43,9 @@ class StripePlanner {
     if (stripe.is_dissolving || !stripe.is_confirmed) return;
     DeleteCorrupt(stripe);
     const auto is_coming = [](const PlannerMember& member) { return !member.replicas.pending.empty(); };
-    const bool has_new_orders = plan_.rebuilds.size() + plan_.transfers.size() > orders_before;
-    if (!has_new_orders && std::ranges::none_of(stripe.members, is_coming)) Trim(stripe);
+    if (CountOrders() > orders_before || std::ranges::any_of(stripe.members, is_coming)) return;
+    if (racks_ > 1) CopyOutOfFatalRacks(stripe, std::move(sites));
+    if (CountOrders() == orders_before) Trim(stripe);
   }
   StripePlan Take() { return std::move(plan_); }
 
@@ -59,6 +64,7 @@ class StripePlanner {
   }
 
  private:
+  size_t CountOrders() const { return plan_.rebuilds.size() + plan_.transfers.size(); }
   Site SiteOf(NodeIndex node) const { return {node, nodes_[node].rack_number}; }
 
   // The order is the same at each look, so that the replicas which the encoder has read are those that stay.
@@ -127,17 +133,57 @@ class StripePlanner {
     const auto is_free = [&](Site site) { return !all.Has(site.node) && MayTake(stripe, block, site.node); };
     auto target = ChooseTarget(block, [&](Site site) { return is_free(site) && spread.InRack(site.rack) < per_rack; });
     if (!target && !has_own_node) {
-      const auto is_live = [](const PlannerNode& node) { return node.live; };
-      if (!is_readable || !SurvivesRackLoss(stripe.code, SitesWhere(stripe, is_live))) target = ChooseTarget(block, is_free);
+      const bool keeps_rack_rule = ChooseKeepers(SitesWhere(stripe, IsLiveNode), per_rack).is_complete();
+      if (!keeps_rack_rule) target = ChooseTarget(block, is_free);
     }
     if (!target && member.is_returning)
       target = ChooseTarget(block, [&](Site site) { return MayTake(stripe, block, site.node); });
-    if (target && (is_readable ? Copy(block, *target) : Rebuild(stripe.code, block, *target))) {
+    if (target && (is_readable ? Copy(block, *target, "a member of a stripe needs a place of its own")
+                               : Rebuild(stripe.code, block, *target))) {
       sites[index].push_back(SiteOf(target->node));
     }
   }
 
+  // Whether the members can come to lie by the rule, when the nodes are less busy.
+  bool HasRoomByRule(const PlannerStripe& stripe) const {
+    std::vector<size_t> usable_by_rack(serving_by_rack_.size());
+    for (size_t i = 0; i < nodes_.size(); ++i) {
+      const PlannerNode& node = nodes_[i];
+      const auto holds = [i](const PlannerMember& member) { return Lists(member.replicas.live, static_cast<NodeIndex>(i)); };
+      if (!node.live || node.duty != Duty::kInService) continue;
+      const bool has_room = node.remaining >= stripe.members.back().replicas.block.length;
+      if (has_room || std::ranges::any_of(stripe.members, holds)) ++usable_by_rack[node.rack_number];
+    }
+    size_t room = 0;
+    for (const size_t usable : usable_by_rack) room += std::min<size_t>(usable, stripe.code.parity);
+    return room >= stripe.members.size();
+  }
+
+  void CopyOutOfFatalRacks(const PlannerStripe& stripe, MemberSites sites) {
+    const MemberSites live = SitesWhere(stripe, IsLiveNode);
+    for (size_t i = 0; i < sites.size(); ++i) {
+      if (live[i].empty() && sites[i].empty() && stripe.members[i].is_awaited) return;
+      // A node that leaves stays until its member has a place.
+      if (sites[i].empty()) sites[i] = live[i];
+    }
+    if (CountReadable(stripe) < stripe.code.data || SurvivesRackLoss(stripe.code, sites) || HasRoomByRule(stripe)) return;
+    for (size_t i = 0; i < sites.size(); ++i) {
+      if (live[i].empty() || !LiesInFatalRack(stripe.code, sites, i)) continue;
+      const PlannerBlock& block = stripe.members[i].replicas;
+      const uint16_t fatal_rack = sites[i].front().rack;
+      const auto target =
+          ChooseTarget(block, [&](Site site) { return site.rack != fatal_rack && MayTake(stripe, block, site.node); });
+      if (!target || !Copy(block, *target, "a stripe would not survive the loss of a rack")) continue;
+      fault::Reached<"a member of a stripe gets a replica in a second rack">();
+      sites[i].push_back(SiteOf(target->node));
+    }
+  }
+
   std::optional<TypedTarget> ChooseTarget(const PlannerBlock& block, const std::function<bool(Site)>& allows) {
+    const auto may_get_copy = [&](NodeIndex node) {
+      return !Lists(block.live, node) && !Lists(block.deleting, node) && !Lists(block.failed, node) && allows(SiteOf(node));
+    };
+    const StoragePolicy* const policy = &PolicyForCopy(block, nodes_, may_get_copy);
     std::vector<PlacementNode> candidates;
     std::vector<StorageRoom> rooms;
     const size_t first = nodes_.empty() ? 0 : random_.Below(nodes_.size());
@@ -145,15 +191,14 @@ class StripePlanner {
       const auto index = static_cast<NodeIndex>((first + i) % nodes_.size());
       const PlannerNode& node = nodes_[index];
       if (!TakesReplicas(node) || node.free_receives == 0 || node.remaining < block.block.length) continue;
-      if (Lists(block.live, index) || Lists(block.deleting, index) || Lists(block.failed, index) || !allows(SiteOf(index)))
-        continue;
+      if (!HasRoomUnder(*policy, node, block.block.length) || !may_get_copy(index)) continue;
       candidates.push_back({index, node.host, node.rack, node.remaining, node.transfers, node.slow});
       rooms.push_back(node.room.value_or(StorageRoom{node.remaining}));
     }
     TypedRequest request{.rooms = rooms, .replication = 1, .creating = false};
     request.where.candidates = candidates;
     request.where.block_bytes = block.block.length;
-    request.policy = block.policy != nullptr ? block.policy : FindStoragePolicy(kHotPolicy);
+    request.policy = policy;
     const std::vector<TypedTarget> chosen = ChooseTypedTargets(std::move(request), random_);
     if (chosen.empty()) return std::nullopt;
     return chosen.front();
@@ -167,15 +212,14 @@ class StripePlanner {
     return true;
   }
 
-  bool Copy(const PlannerBlock& block, TypedTarget target) {
+  bool Copy(const PlannerBlock& block, TypedTarget target, const char* reason) {
     const NodeIndex source = std::ranges::max(block.live, {}, [this](NodeIndex node) {
       return std::tuple(nodes_[node].free_sends > 0, !nodes_[node].silent, nodes_[node].free_sends);
     });
     if (nodes_[source].free_sends == 0) return false;
     Spend(nodes_[source].free_sends, CopyCost(block.block.length));
     Spend(nodes_[target.node].free_receives, CopyCost(block.block.length));
-    plan_.transfers.push_back(
-        {block.block, source, {target.node}, "a member of a stripe needs a place of its own", {target.storage}});
+    plan_.transfers.push_back({block.block, source, {target.node}, reason, {target.storage}});
     return true;
   }
 
@@ -192,13 +236,12 @@ class StripePlanner {
 
   void Trim(const PlannerStripe& stripe) {
     const MemberSites sites = SitesWhere(stripe, TakesReplicas);
-    const Keepers spread = ChooseKeepers(sites, MembersPerRack(stripe.code, racks_));
-    if (!spread.is_complete() && SurvivesRackLoss(stripe.code, sites)) return;
-    const Keepers keepers = ExtendKeepers(sites, spread);
-    if (!keepers.is_complete()) return;
+    if (!ChooseKeepers(sites, kAnyPerRack).is_complete()) return;
+    const MemberSites kept = WithoutSpareReplicas(stripe.code, sites, MembersPerRack(stripe.code, racks_));
     for (size_t i = 0; i < sites.size(); ++i) {
       for (const Site site : sites[i]) {
-        if (site != keepers.of_member[i]) plan_.invalidates.push_back({stripe.members[i].replicas.block, site.node, false});
+        if (std::ranges::count(kept[i], site) == 0)
+          plan_.invalidates.push_back({stripe.members[i].replicas.block, site.node, false});
       }
     }
   }

@@ -7,7 +7,9 @@
 //   awaited
 //   readable, but without a keeper                         copy it to a node that has none
 //   a corrupt replica beside a good one                    delete the corrupt one
-//   all members have keepers on nodes that are confirmed   delete all other replicas
+//   only in a rack that the stripe cannot lose, and the    copy it to another rack, even to a node that has a member
+//   racks have no room for the rule
+//   all members have keepers on nodes that are confirmed   delete the replicas that add no safety
 //
 // Invariants: no decision lowers the number of nodes or racks whose loss the stripe survives once it is trimmed, or deletes a
 //             member's last replica. Nothing of a dissolving stripe is deleted.

@@ -102,6 +102,7 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kClusterReport>, Repl
   reply.setSafeModeReason(core.safe_mode.reason());
   reply.setEpoch(core.options.epoch);
   FillErasure(core.erasure.Report(core), reply.initErasure());
+  reply.setRackDependentStripes(counts.rack_dependent_stripes);
   co_return OkStatus();
 }
 

@@ -79,23 +79,30 @@ void ListErasurePolicies(std::ostream& out, bool wants_json) {
 
 Status ShowClusterEncoding(const ErasureSession& session, bool wants_json) {
   TUSK_ASSIGN(const ClusterReport report, AskClusterReport(session));
-  session.out << (wants_json ? JsonObject([&](JsonWriter& json) { AddErasureReport(report.erasure, json); }) + "\n"
-                             : ErasureReportText(report.erasure));
+  session.out << (wants_json ? JsonObject([&](JsonWriter& json) { AddErasureReport(report, json); }) + "\n"
+                             : ErasureReportText(report));
   return OkStatus();
 }
 
 // The NameNode's obstacle may be that of another tree's policy, so it is shown only where blocks wait.
-Result<std::string> ObstacleOfTree(const ErasureSession& session, const TreeEncoding& tree, ErasureCode policy) {
-  if (!tree.has_policy() && !policy.encodes()) return std::string();
-  const Result<ClusterReport> report = AskClusterReport(session);
-  if (report.status().code() == Code::kPermissionDenied) return std::string();
-  TUSK_TRY(report.status());
+std::string ObstacleOfTree(const ClusterReport& report, const TreeEncoding& tree, ErasureCode policy) {
+  if (!tree.has_policy() && !policy.encodes()) return {};
   std::set<ErasureCode> codes = tree.policies();
   codes.insert(policy);
   for (const ErasureCode code : codes) {
-    if (std::string why = WhyTooSmall(CountUsableNodes(*report), code); !why.empty()) return why;
+    if (std::string why = WhyTooSmall(CountUsableNodes(report), code); !why.empty()) return why;
   }
-  return tree.Report().waiting_bytes > 0 ? report->erasure.obstacle : std::string();
+  return tree.Report().waiting_bytes > 0 ? report.erasure.obstacle : std::string();
+}
+
+Status AddClusterFindings(const ErasureSession& session, ErasureCode policy, TreeEncoding& tree) {
+  if (!tree.has_policy() && !policy.encodes() && tree.Report().stripes == 0) return OkStatus();
+  const Result<ClusterReport> report = AskClusterReport(session);
+  if (report.status().code() == Code::kPermissionDenied) return OkStatus();
+  TUSK_TRY(report.status());
+  tree.set_obstacle(ObstacleOfTree(*report, tree, policy));
+  tree.set_rack_dependent_stripes(report->rack_dependent_stripes);
+  return OkStatus();
 }
 
 Status ShowTreeEncoding(const ErasureSession& session, const std::string& word, bool wants_json) {
@@ -117,8 +124,7 @@ Status ShowTreeEncoding(const ErasureSession& session, const std::string& word, 
     TUSK_ASSIGN(const LocatedFile file, fs->Locate(path));
     tree.AddFile(file, policy.code);
   }
-  TUSK_ASSIGN(const std::string obstacle, ObstacleOfTree(session, tree, policy.code));
-  tree.set_obstacle(obstacle);
+  TUSK_TRY(AddClusterFindings(session, policy.code, tree));
   if (!wants_json) {
     session.out << "Policy:            " << PolicyOriginText(policy) << '\n' << tree.Text();
     return OkStatus();

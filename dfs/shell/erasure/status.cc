@@ -47,10 +47,12 @@ std::string WaitingText(const ErasureReport& report) {
 }
 
 // Each margin is absent if there is no such data.
-std::string SafetyLine(std::optional<int> encoded, std::optional<int> replicated) {
+std::string SafetyLine(std::optional<int> encoded, std::optional<int> replicated, uint64_t rack_dependent_stripes) {
   if (encoded.value_or(0) < 0 || replicated.value_or(0) < 0)
     return FigureLine("Safety", "some data cannot be read; `tusk fsck` names the files");
   std::string text = encoded ? "the encoded data " + MarginText(*encoded) : "";
+  if (encoded && rack_dependent_stripes > 0)
+    text += ", but " + std::to_string(rack_dependent_stripes) + " of the cluster's stripes would not survive the loss of a rack";
   if (replicated) text += (encoded ? "; " : "") + ("the replicated data " + MarginText(*replicated));
   return text.empty() ? "" : FigureLine("Safety", text);
 }
@@ -97,22 +99,25 @@ std::string MarginText(int margin) {
   return "survives " + std::to_string(margin) + (margin == 1 ? " more failure" : " more failures");
 }
 
-std::string ErasureReportText(const ErasureReport& report) {
+std::string ErasureReportText(const ClusterReport& cluster) {
+  const ErasureReport& report = cluster.erasure;
   std::string text = FigureLine("Policies", std::to_string(report.policies)) + FigureLine("Stripes", StripesText(report));
   text += FigureLine("Encoded", AmountText(report.data_bytes)) + FigureLine("Parity", AmountText(report.parity_bytes));
   if (report.deleted_bytes > 0) text += FigureLine("Deleted but kept", AmountText(report.deleted_bytes));
   text += FigureLine("Saved", SavedText(report)) + FigureLine("Waiting", WaitingText(report));
-  if (report.stripes > 0) text += SafetyLine(report.margin, std::nullopt);
+  if (report.stripes > 0) text += SafetyLine(report.margin, std::nullopt, cluster.rack_dependent_stripes);
   return report.obstacle.empty() ? text : text + FigureLine("Obstacle", report.obstacle);
 }
 
-void AddErasureReport(const ErasureReport& report, JsonWriter& json) {
+void AddErasureReport(const ClusterReport& cluster, JsonWriter& json) {
+  const ErasureReport& report = cluster.erasure;
   json.Add("policies", report.policies, "stripes", report.stripes, "data_bytes", report.data_bytes);
   json.Add("parity_bytes", report.parity_bytes, "deleted_bytes", report.deleted_bytes);
   json.Add("replicated_bytes", report.replicated_bytes, "saved_bytes", report.saved_bytes(), "encoding", report.encoding);
   json.Add("dissolving", report.dissolving, "degraded", report.degraded, "lost", report.lost);
   json.Add("margin", report.stripes > 0 ? int{report.margin} : int{kMaxParity});
   json.Add("waiting_bytes", report.waiting_bytes, "counting", report.is_counting, "obstacle", report.obstacle);
+  json.Add("rack_dependent", cluster.rack_dependent_stripes);
 }
 
 uint64_t& TreeEncoding::ReasonToStay(const FileStatus& file, const Block& block, ErasureCode policy) {
@@ -179,7 +184,7 @@ std::string TreeEncoding::Text() const {
   because(no_policy_bytes_, "without a policy that encodes");
   if (hidden_bytes_ > 0) text += FigureLine("Unknown", AmountText(hidden_bytes_) + " in files that you may not read");
   text += FigureLine("Saved", SavedText(report));
-  text += SafetyLine(encoded_margin_, replicated_margin_);
+  text += SafetyLine(encoded_margin_, replicated_margin_, rack_dependent_stripes_);
   return report.obstacle.empty() ? text : text + FigureLine("Obstacle", report.obstacle);
 }
 
@@ -193,7 +198,7 @@ void TreeEncoding::AddToJson(JsonWriter& json) const {
   json.Add("unknown_bytes", hidden_bytes_);
   const std::optional<int> survived = LowerMargin(encoded_margin_, replicated_margin_);
   json.Add("failures_survived", [&] { survived ? json.Value(*survived) : json.Value(kJsonNull); });
-  json.Add("obstacle", report.obstacle);
+  json.Add("obstacle", report.obstacle, "rack_dependent_in_cluster", rack_dependent_stripes_);
 }
 
 }  // namespace tusk::dfs::shell

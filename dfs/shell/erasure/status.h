@@ -34,8 +34,8 @@ std::string WhyTooSmall(UsableNodes usable, ErasureCode code);
 
 std::string AgeText(std::chrono::milliseconds age);  // "8d", as a setting is written
 std::string MarginText(int margin);                  // "survives 2 more failures"
-std::string ErasureReportText(const ErasureReport& report);
-void AddErasureReport(const ErasureReport& report, JsonWriter& json);  // to the object that is open
+std::string ErasureReportText(const ClusterReport& cluster);
+void AddErasureReport(const ClusterReport& cluster, JsonWriter& json);  // to the object that is open
 
 // The settings that decide which blocks are encoded.
 struct EncodingRules {
@@ -58,6 +58,8 @@ class TreeEncoding {
   // The policies that some file of the tree has.
   const std::set<ErasureCode>& policies() const { return policies_; }
   void set_obstacle(std::string obstacle) { sums_.obstacle = std::move(obstacle); }
+  // Only the NameNode knows where the parity lies, and it counts for the whole cluster.
+  void set_rack_dependent_stripes(uint64_t stripes) { rack_dependent_stripes_ = stripes; }
 
  private:
   uint64_t& ReasonToStay(const FileStatus& file, const Block& block, ErasureCode policy);
@@ -70,6 +72,7 @@ class TreeEncoding {
   std::map<ErasureCode, uint64_t> encoded_bytes_;
   std::set<ErasureCode> policies_;
   uint64_t no_policy_bytes_ = 0, many_replicas_bytes_ = 0, small_bytes_ = 0, young_bytes_ = 0, hidden_bytes_ = 0;
+  uint64_t rack_dependent_stripes_ = 0;
   // The fewest further failures that any block of the kind survives.
   std::optional<int> encoded_margin_, replicated_margin_;
 };

@@ -173,6 +173,18 @@ def test_stripes_on_three_racks_outlive_each_rack(start_cluster, contents):
             cluster.expect_contents()
 
 
+def test_stripes_outlive_the_largest_rack_after_a_small_one_has_lost_a_node(start_cluster, contents):
+    cluster = start_cluster("--racks", "3", code=(6, 3), settings={"ec.repair_delay": "0s"})
+    cluster.write("/cold", contents(6, 2 * BLOCK))
+    cluster.encode("/cold")
+    cluster.fail(2)
+    cluster.declare_dead()
+    cluster.settle(rack_dependent=0, stripes=2)
+    assert "survives 3 more failures\n" in cluster.tusk("ec", "status")
+    cluster.fail(1, 4, 7, 10)
+    cluster.expect_contents()
+
+
 def test_three_of_ten_nodes_lose_their_disks_while_a_job_reads_and_the_balancer_runs(start_cluster, rng):
     # The jobs' own files need four replicas to outlive three disks. Disks of two sizes give the balancer work.
     cluster = start_cluster(code=(6, 3), disks=[96, 384] * 5, settings={"dfs.replication": 4, "dfs.block_size": "512k", "dfs.datanode_reserved": "1m",

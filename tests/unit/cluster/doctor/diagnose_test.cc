@@ -62,6 +62,8 @@ TEST_F(Doctor, ReportsStripesByHowNearTheyAreToALoss) {
   EXPECT_EQ(kinds_of(R"({"policies": 1, "stripes": 9, "degraded": 2, "lost": 1, "margin": -1})"),
             (Strings{"stripes-lost 1 stripe", "stripes-degraded 2 stripes"}));
   EXPECT_EQ(kinds_of(R"({"policies": 0, "stripes": 9, "margin": 3})"), Strings{"stripes-without-policy 9 stripes"});
+  EXPECT_EQ(kinds_of(R"({"policies": 1, "stripes": 9, "margin": 3, "rack_dependent": 2})"),
+            Strings{"stripes-depend-on-rack 2 stripes"});
 }
 
 TEST_F(Doctor, SaysWhyFilesStayReplicated) {

@@ -56,6 +56,24 @@ TEST(ReplicationPlanner, DeletesACorruptReplicaThatCannotBeRepairedToMakeRoom) {
   EXPECT_EQ(plan.invalidates[0].node, 2u);
 }
 
+TEST(ReplicationPlanner, CopiesToAnotherTypeOfStorageOnlyIfNoNodeHasRoomOnTheWantedOne) {
+  std::vector<PlannerNode> nodes = Nodes(3);
+  nodes[1].room = StorageRoom{0, 0, 1000, 0};
+  nodes[1].free_receives = 0;
+  PlannerBlock block;
+  block.block = {BlockId(1), Generation(1), 100};
+  block.expected = 2;
+  block.live = {0};
+  block.policy = FindStoragePolicy("COLD");
+  Random random(1);
+  EXPECT_TRUE(PlanReplication(std::span(&block, 1), nodes, random).transfers.empty());
+  nodes[1].live = false;
+  const ReplicationPlan plan = PlanReplication(std::span(&block, 1), nodes, random);
+  ASSERT_EQ(plan.transfers.size(), 1u);
+  EXPECT_EQ(plan.transfers[0].targets, std::vector<NodeIndex>{2});
+  EXPECT_EQ(plan.transfers[0].types, std::vector{StorageType::kDisk});
+}
+
 TEST(ReplicationPlanner, HoldsItsRulesInEverySmallState) {
   for (int code = 0; code < kRoles * kRoles * kRoles * kRoles; ++code) {
     for (uint16_t expected = 1; expected <= 4; ++expected) {

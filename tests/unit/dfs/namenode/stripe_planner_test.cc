@@ -107,6 +107,29 @@ class StripePlannerTest : public ::testing::Test {
   }
   StripePlan Plan() { return PlanStripes({&stripe, 1}, nodes, random); }
 
+  // Carries out plans until one is empty. Returns false if none is.
+  bool Settle() {
+    for (int round = 0; round < 30; ++round) {
+      const StripePlan plan = Plan();
+      if (plan.rebuilds.empty() && plan.transfers.empty() && plan.invalidates.empty()) return true;
+      for (const RebuildDecision& rebuild : plan.rebuilds) HoldersOf(rebuild.block).push_back(rebuild.target.node);
+      for (const TransferDecision& copy : plan.transfers) HoldersOf(copy.block).push_back(copy.targets.at(0));
+      for (const InvalidateDecision& gone : plan.invalidates) std::erase(HoldersOf(gone.block), gone.node);
+    }
+    return false;
+  }
+  std::vector<NodeIndex>& HoldersOf(const Block& block) { return stripe.members[block.id.value() - 1].replicas.live; }
+  size_t CountReplicas() const {
+    size_t count = 0;
+    for (const PlannerMember& member : stripe.members) count += member.replicas.live.size();
+    return count;
+  }
+  size_t CountMembersOutside(uint16_t rack) const {
+    return static_cast<size_t>(std::ranges::count_if(stripe.members, [&](const PlannerMember& member) {
+      return std::ranges::any_of(member.replicas.live, [&](NodeIndex node) { return nodes[node].rack_number != rack; });
+    }));
+  }
+
   Random random{TestSeed()};
   std::vector<PlannerNode> nodes;
   PlannerStripe stripe;
@@ -199,6 +222,57 @@ TEST_F(StripePlannerTest, ALeavingMemberStaysRatherThanCrowdARackButALostOneIsRe
   const StripePlan plan = Plan();
   ASSERT_THAT(plan.rebuilds, SizeIs(1));
   EXPECT_EQ(plan.rebuilds[0].target.node, 2);
+}
+
+TEST_F(StripePlannerTest, ACrowdedRackCostsOneMoreReplicaUntilANodeJoinsAnother) {
+  SetRacks({0, 0, 0, 1, 1, 2, 2});
+  Kill(5);
+  Kill(6);
+  Hold({{0}, {1}, {3}, {4}, {}});
+  stripe.members[4].is_awaited = true;
+  EXPECT_THAT(Plan().transfers, IsEmpty());
+  stripe.members[4].is_awaited = false;
+  ASSERT_TRUE(Settle());
+  EXPECT_EQ(CountReplicas(), 6U);
+  EXPECT_EQ(CountMembersOutside(0), 3U);
+  EXPECT_EQ(CountMembersOutside(1), 3U);
+  SetRacks({0, 0, 0, 1, 1, 2});
+  ASSERT_TRUE(Settle());
+  EXPECT_EQ(CountReplicas(), 5U);
+  EXPECT_EQ(CountMembersOutside(0), 3U);
+}
+
+TEST_F(StripePlannerTest, EveryLayoutOnSeveralRacksSettlesAndThenSurvivesEachRack) {
+  for (int round = 0; round < 2'000 && !HasFailure(); ++round) {
+    std::vector<uint16_t> racks{0, 1};
+    for (uint64_t more = 2 + random.Below(5); more > 0; --more) racks.push_back(static_cast<uint16_t>(random.Below(3)));
+    SetRacks(racks);
+    std::vector<std::vector<NodeIndex>> holders(5);
+    for (size_t i = 0; i < holders.size(); ++i) {
+      for (NodeIndex node = 0; node < nodes.size(); ++node) {
+        if (random.OneIn(5)) holders[i].push_back(node);
+      }
+      if (i < kSmallCode.data && holders[i].empty()) holders[i].push_back(static_cast<NodeIndex>(random.Below(nodes.size())));
+    }
+    SCOPED_TRACE(::testing::PrintToString(racks) + ::testing::PrintToString(holders));
+    Hold(holders);
+    ASSERT_TRUE(Settle());
+    for (const uint16_t rack : racks) EXPECT_GE(CountMembersOutside(rack), 3U);
+    if (nodes.size() < 5) continue;
+    EXPECT_LE(CountReplicas(), 7U);
+  }
+}
+
+TEST_F(StripePlannerTest, AMemberIsRebuiltOnAnotherTypeOfStorageOnlyIfNoFreeNodeHasTheWantedOne) {
+  SetRacks({0, 0, 0, 0, 0, 0, 0});
+  Hold({{}, {1}, {2}, {3}, {4}});
+  stripe.members[0].replicas.policy = FindStoragePolicy("COLD");
+  for (const size_t node : {1U, 6U}) nodes[node].room = StorageRoom{1 << 20, 0, 1 << 20, 0};
+  EXPECT_EQ(Plan().rebuilds.at(0).target, (TypedTarget{6, StorageType::kArchive}));
+  nodes[6].free_receives = 0;
+  EXPECT_THAT(Plan().rebuilds, IsEmpty());
+  Kill(6);
+  EXPECT_EQ(Plan().rebuilds.at(0).target.storage, StorageType::kDisk);
 }
 
 TEST_F(StripePlannerTest, ParityGoesToNodesAndRacksThatTheDataBlocksLeaveFree) {

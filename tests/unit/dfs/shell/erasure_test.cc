@@ -190,6 +190,17 @@ TEST_F(ErasureShell, TheClustersFiguresAppearInTheReportOnlyWithStripes) {
   EXPECT_THAT(EcSays({"status", "--json"}), HasSubstr("\"saved_bytes\":-300,"));
 }
 
+TEST_F(ErasureShell, TheStatusSaysWhenARackIsARisk) {
+  Encode();
+  admin_->report.erasure = {.stripes = 7, .margin = 2};
+  EXPECT_THAT(EcSays({"status"}), HasSubstr("survives 2 more failures\n"));
+  admin_->report.rack_dependent_stripes = 4;
+  const std::string warning = "survives 2 more failures, but 4 of the cluster's stripes would not survive the loss of a rack\n";
+  EXPECT_THAT(EcSays({"status"}), HasSubstr(warning));
+  EXPECT_THAT(EcSays({"status", "/cold"}), HasSubstr(warning));
+  EXPECT_THAT(EcSays({"status", "--json"}), HasSubstr("\"rack_dependent\":4"));
+}
+
 TEST_F(ErasureShell, ListingsShowThePolicy) {
   ASSERT_TRUE(fs_->SetErasurePolicy("/cold", kSmallCode).ok());
   ASSERT_TRUE(fs_->SetErasurePolicy("/cold/hot", kReplicated).ok());
