@@ -31,7 +31,7 @@ bool IsReadyToEncode(const Core& core, const Block& block) {
          !core.blocks.history.IsInGrace(block.generation, core.clock.WallMillis(), core.options.blocks.unknown_grace);
 }
 
-void ColdSearch::Step(const Core& core, std::deque<BlockGroup>& groups) {
+void ColdSearch::Step(const Core& core, int64_t now_ms, std::deque<BlockGroup>& groups) {
   const View& view = core.state->view();
   for (size_t work = 0; work < kSearchedPerStep && !is_done_; ++work) {
     if (cursor_.is_done()) {
@@ -41,7 +41,7 @@ void ColdSearch::Step(const Core& core, std::deque<BlockGroup>& groups) {
       continue;
     }
     const std::optional<Dirent> next = cursor_.Next(view);
-    if (next && !next->is_directory) work += Collect(core, next->inode);
+    if (next && !next->is_directory) work += Collect(core, now_ms, next->inode);
     if (next && next->is_directory && IsSearchedWithParent(view, next->inode)) cursor_.Enter(next->inode);
     const bool leaves_files = !next || next->is_directory;
     if (window_.size() >= (leaves_files ? kBlocksOfOwnWindow : kMaxWindowBlocks)) Group(groups);
@@ -62,11 +62,11 @@ void ColdSearch::EnterNextRoot(const View& view) {
 }
 
 // Returns how many blocks it has looked at.
-size_t ColdSearch::Collect(const Core& core, InodeId id) {
+size_t ColdSearch::Collect(const Core& core, int64_t now_ms, InodeId id) {
   const View& view = core.state->view();
   const ErasureOptions& options = core.options.erasure;
   const Inode file = GetInode(view, id);
-  const bool is_old = options.min_age.count() == 0 || file.modified_ms <= core.clock.WallMillis() - options.min_age.count();
+  const bool is_old = options.min_age.count() == 0 || file.modified_ms <= now_ms - options.min_age.count();
   if (file.under_construction || !is_old || !MayEncode(code_, file.replication)) return 0;
   uint32_t index = 0;
   for (const BlockRecord& record : FileBlocks(view, id)) {

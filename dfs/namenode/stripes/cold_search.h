@@ -16,15 +16,15 @@ class Core;
 
 class ColdSearch {
  public:
-  // Looks at a bounded number of names and blocks, and appends the groups that it has completed.
-  void Step(const Core& core, std::deque<BlockGroup>& groups);
+  // Looks at a bounded number of names and blocks, and appends the groups that it has completed. `now_ms` is the namespace's time.
+  void Step(const Core& core, int64_t now_ms, std::deque<BlockGroup>& groups);
   bool is_done() const { return is_done_; }
   // Of all blocks that the pass has found old enough and replicated, whether or not they are in a group.
   uint64_t found_bytes() const { return found_bytes_; }
 
  private:
   void EnterNextRoot(const View& view);
-  size_t Collect(const Core& core, InodeId id);
+  size_t Collect(const Core& core, int64_t now_ms, InodeId id);
   void Group(std::deque<BlockGroup>& groups);
 
   InodeId root_;  // the last one that was entered

@@ -66,9 +66,11 @@ Dissolution DecideDissolution(const Stripe& stripe, const StripeSituation& situa
   const auto has_more_replicas = [&](const StripeMember& member) { return !MayEncode(stripe.code, member.replication); };
   if (std::ranges::any_of(stripe.members, has_more_replicas)) return {"a file has been given more replicas"};
   if (stripe.deleted_ms == 0) return {};
+  // Its parity must stay, so dissolving it would free nothing.
+  if (situation.guards_single_replica) return {};
   StripeTotals sums;
   sums.Add(stripe, 1);
-  // Files with one replica are encoded to be safer, so they count as three here.
+  // Files with fewer replicas are encoded to be safer, so they count as three here.
   const uint64_t as_replicas = std::max(sums.replicated_bytes, (kFailuresOfReplicas + 1) * sums.data_bytes);
   if (sums.data_bytes + sums.parity_bytes + sums.deleted_bytes > as_replicas) return {"most of it is deleted"};
   if (situation.now_ms - stripe.deleted_ms >= situation.reclaim_after.count()) return {"it has kept a deleted block long enough"};

@@ -41,8 +41,9 @@ struct ClusterShape {
 std::string FindObstacle(ErasureCode code, const ClusterShape& shape);
 
 struct StripeSituation {
-  bool has_other_policy = false;  // for a file that has one of its blocks
-  bool is_lost = false;           // it cannot be decoded, and no node that holds a member is awaited
+  bool has_other_policy = false;       // for a file that has one of its blocks
+  bool guards_single_replica = false;  // of a file that still has its policy
+  bool is_lost = false;                // it cannot be decoded, and no node that holds a member is awaited
   size_t usable_nodes = SIZE_MAX;
   int64_t now_ms = 0;
   std::chrono::milliseconds reclaim_after{0};

@@ -41,16 +41,18 @@ Task<void> ErasureCoding::Step(Core& core) {
   const StripeTotals totals = FindStripeTotals(core.state->view());
   if (totals == StripeTotals() && encoder.is_idle()) co_return;
   if (!CheckPeersKnowErasureCoding(core).ok() || !SkipStampsOnce(core).ok()) co_return;
+  // Files and stripes have the namespace's time, which stays ahead of the clock for long after a leader's clock was ahead.
+  const int64_t now_ms = core.edit_clock.NowMillis(core.clock, core.state->meta().last_time_ms);
   co_await encoder.Follow(core);
   if (!core.leads()) co_return;
-  co_await reviewer_.Step(core, encoder);
+  co_await reviewer_.Step(core, encoder, now_ms);
   if (!core.leads()) co_return;
-  Search(core);
+  Search(core, now_ms);
   co_await BeginStripes(core);
 }
 
 // A pass ends when its stripes have, so that the next one does not find their blocks again.
-void ErasureCoding::Search(const Core& core) {
+void ErasureCoding::Search(const Core& core, int64_t now_ms) {
   if (!search_) {
     if (!encoder.is_idle() || (!is_hurried_ && core.clock.Now() < next_pass_)) return;
     has_counted_ = has_counted_ && !is_hurried_;
@@ -60,10 +62,10 @@ void ErasureCoding::Search(const Core& core) {
     committed_before_pass_ = encoder.committed_bytes();
   }
   if (!search_->is_done() && groups_.size() < kMaxWaitingGroups) {
-    search_->Step(core, groups_);
+    search_->Step(core, now_ms, groups_);
     ++steps_;
   } else if (!search_->is_done()) {
-    CountAhead(core);
+    CountAhead(core, now_ms);
   }
   has_counted_ = has_counted_ || Furthest().is_done();
   if (!search_->is_done() || !groups_.empty() || !encoder.is_idle()) return;
@@ -73,10 +75,10 @@ void ErasureCoding::Search(const Core& core) {
   next_pass_ = core.clock.Now() + PauseAfterPass(core, steps_);
 }
 
-void ErasureCoding::CountAhead(const Core& core) {
+void ErasureCoding::CountAhead(const Core& core, int64_t now_ms) {
   if (!counter_ || (!counter_->is_done() && counter_->found_bytes() < search_->found_bytes())) counter_ = search_;
   std::deque<BlockGroup> unused;
-  counter_->Step(core, unused);
+  counter_->Step(core, now_ms, unused);
 }
 
 const ColdSearch& ErasureCoding::Furthest() const {

@@ -26,9 +26,9 @@ class ErasureCoding {
   StripeEncoder encoder;
 
  private:
-  void Search(const Core& core);
+  void Search(const Core& core, int64_t now_ms);
   Task<void> BeginStripes(Core& core);
-  void CountAhead(const Core& core);
+  void CountAhead(const Core& core, int64_t now_ms);
   // The search or its copy, whichever is further. A pass must be under way.
   const ColdSearch& Furthest() const;
   uint64_t WaitingOfPass() const;

@@ -20,16 +20,27 @@ constexpr size_t kMaxChangedStripes = 100'000;
 constexpr size_t kDissolvingPerNode = 16;
 
 // A block that only the trash or snapshots have is not worth replicating.
+bool HasLeftPolicy(const View& view, InodeId file, ErasureCode code) {
+  return ErasurePolicyOf(view, file).code != code && IsBelow(view, file, kRootInode) && !IsInTrash(FullPath(view, file));
+}
+
 bool HasOtherPolicy(const Core& core, const Stripe& stripe) {
-  const View& view = core.state->view();
   InodeId last;
   for (const StripeMember& member : stripe.members) {
     if (!member.is_owned()) continue;
     const InodeId file = core.blocks.blocks().Find(member.block.id)->inode;
-    if (std::exchange(last, file) == file || ErasurePolicyOf(view, file).code == stripe.code) continue;
-    if (IsBelow(view, file, kRootInode) && !IsInTrash(FullPath(view, file))) return true;
+    if (std::exchange(last, file) != file && HasLeftPolicy(core.state->view(), file, stripe.code)) return true;
   }
   return false;
+}
+
+// Without the stripe, such a block would survive no failure, and it might never find blocks for a new one.
+bool GuardsSingleReplica(const Core& core, const Stripe& stripe) {
+  return stripe.state != StripeState::kEncoding && std::ranges::any_of(stripe.members, [&](const StripeMember& member) {
+           if (member.replication != 1) return false;
+           const BlockEntry& entry = *core.blocks.blocks().Find(member.block.id);
+           return entry.expected == 1 && !HasLeftPolicy(core.state->view(), entry.inode, stripe.code);
+         });
 }
 
 size_t CountUsableNodes(const Core& core) {
@@ -97,9 +108,10 @@ std::vector<BlockId> StripeReviewer::NextToReview(const Core& core) {
   return ids;
 }
 
-Dissolution StripeReviewer::Judge(const Core& core, const Stripe& stripe, size_t usable_nodes) const {
+Dissolution StripeReviewer::Judge(const Core& core, const Stripe& stripe, size_t usable_nodes, int64_t now_ms) const {
   StripeSituation situation{.has_other_policy = HasOtherPolicy(core, stripe),
-                            .now_ms = core.clock.WallMillis(),
+                            .guards_single_replica = GuardsSingleReplica(core, stripe),
+                            .now_ms = now_ms,
                             .reclaim_after = core.options.erasure.reclaim_after};
   // A NameNode that has just started may not have heard of all nodes.
   if (core.clock.Now() - *began_ >= core.options.blocks.repair_delay) {
@@ -110,7 +122,7 @@ Dissolution StripeReviewer::Judge(const Core& core, const Stripe& stripe, size_t
   return DecideDissolution(stripe, situation);
 }
 
-Task<void> StripeReviewer::Step(Core& core, const StripeEncoder& encoder) {
+Task<void> StripeReviewer::Step(Core& core, const StripeEncoder& encoder, int64_t now_ms) {
   if (!began_) began_ = core.clock.Now();
   const std::vector<BlockId> ids = NextToReview(core);
   const size_t usable_nodes = ids.empty() ? 0 : CountUsableNodes(core);
@@ -121,13 +133,14 @@ Task<void> StripeReviewer::Step(Core& core, const StripeEncoder& encoder) {
     if (!stripe || encoder.WorksOn(id)) continue;
     core.blocks.Load(*stripe);
     if (stripe->state == StripeState::kActive) {
-      const Dissolution dissolution = Judge(core, *stripe, usable_nodes);
+      const Dissolution dissolution = Judge(core, *stripe, usable_nodes, now_ms);
       if (dissolution.reason.empty() || (is_busy && !dissolution.is_urgent)) continue;
       VLOG(1) << observe::kDebug << "stripe " << id << " is dissolved: " << dissolution.reason;
       if (dissolution.is_urgent) fault::Reached<"a stripe in danger is dissolved">();
       dissolved.push_back(id);
       ended_at_ = core.clock.Now();
     }
+    if (GuardsSingleReplica(core, *stripe)) continue;
     // One that waits for lost blocks must not take the place of others.
     if (stripe->state == StripeState::kEncoding || core.blocks.blocks().StatusOf(*stripe).margin >= 0) ending_.insert(id);
     if (stripe->state == StripeState::kDissolving && MayDrop(core, *stripe)) ending_.insert(id);
@@ -149,7 +162,7 @@ Task<void> StripeReviewer::DropFinished(Core& core) {
   auto next = ending_.lower_bound(next_ending_);
   for (size_t looked = 0; next != ending_.end() && looked < kReviewedPerStep; ++looked) {
     const std::optional<Stripe> stripe = FindStripe(core.state->view(), *next);
-    const bool is_ending = stripe && stripe->state != StripeState::kActive;
+    const bool is_ending = stripe && stripe->state != StripeState::kActive && !GuardsSingleReplica(core, *stripe);
     if (is_ending && !MayDrop(core, *stripe)) {
       ++next;
       continue;

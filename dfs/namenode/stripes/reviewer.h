@@ -3,7 +3,8 @@
 //
 // Invariant: a stripe is dropped only when each of its blocks that a file or snapshot has is on as many confirmed nodes, and in as
 //            many racks, as it needs without the stripe. This also holds for a stripe that an earlier leader did not commit, because
-//            another copy of the NameNode's directory may have committed it.
+//            another copy of the NameNode's directory may have committed it. A file with a single replica keeps its
+//            parity as long as it has the stripe's policy, whatever happens to the stripe's other files.
 // Thread:    namespace loop.
 // Recovery:  volatile. The first pass of a new leader finds the stripes that are dissolving or were not committed.
 #pragma once
@@ -23,12 +24,13 @@ class StripeReviewer {
   void Hurry() { is_hurried_ = true; }
   // The stripe has lost a member to a deletion, and is looked at out of turn.
   void Add(BlockId stripe);
-  Task<void> Step(Core& core, const StripeEncoder& encoder);
+  // `now_ms` is the namespace's time.
+  Task<void> Step(Core& core, const StripeEncoder& encoder, int64_t now_ms);
 
  private:
   std::vector<BlockId> NextToReview(const Core& core);
   bool IsBusy(const Core& core) const;
-  Dissolution Judge(const Core& core, const Stripe& stripe, size_t usable_nodes) const;
+  Dissolution Judge(const Core& core, const Stripe& stripe, size_t usable_nodes, int64_t now_ms) const;
   Task<void> DropFinished(Core& core);
 
   std::optional<TimePoint> began_;  // to work

@@ -48,6 +48,14 @@ class StripesTest : public CoreFixture {
     });
   }
 
+  Status SetReplication(const std::string& path, uint16_t replication) {
+    return Call<kSetReplication>([&](auto request) {
+      FillCaller(request.initCaller(), client);
+      request.setPath(path);
+      request.setReplication(replication);
+    });
+  }
+
   Status Truncate(const std::string& path, uint64_t length) {
     return Call<kTruncate>([&](auto request) {
       FillCaller(request.initCaller(), client);
@@ -122,6 +130,7 @@ class StripesTest : public CoreFixture {
     return count;
   }
   ErasureReport Report() { return core->erasure.Report(*core); }
+  uint64_t RackDependent() { return core->blocks.blocks().counts().rack_dependent_stripes; }
   void Stop(uint64_t node) { std::erase(beating, node); }
 
   std::vector<Block> blocks;
@@ -282,6 +291,71 @@ TEST_F(StripesTest, ADeletedMemberStaysUntilTheOthersHaveReplicas) {
   Run(5s);
   EXPECT_EQ(Replicas(), 6U);
   EXPECT_EQ(Report(), (ErasureReport{.policies = 1, .waiting_bytes = 2003}));
+}
+
+TEST_F(StripesTest, AFileWithOneReplicaKeepsItsParityWhenItsNeighborsAreDeleted) {
+  Encode();
+  ASSERT_TRUE(SetReplication("/cold/c", 1).ok());
+  core->options.erasure.reclaim_after = 1s;
+  ASSERT_TRUE(DeletePath("/cold/a").ok());
+  ASSERT_TRUE(DeletePath("/cold/b").ok());
+  Run(10s);
+  EXPECT_EQ(Replicas(), 5U);
+  EXPECT_EQ(Report().margin, 2);
+  ASSERT_TRUE(SetReplication("/cold/c", 3).ok());
+  Run(10s);
+  EXPECT_EQ(Replicas(), 3U);
+}
+
+TEST_F(StripesTest, AFileWithOneReplicaKeepsItsParityWhileANeighborGetsItsReplicasBack) {
+  Encode();
+  ASSERT_TRUE(SetReplication("/cold/b", 1).ok());
+  ASSERT_TRUE(SetReplication("/cold/c", 1).ok());
+  ASSERT_TRUE(RenamePath("/cold/a", "/a").ok());
+  Run(10s);
+  EXPECT_THAT(Holders("/a"), SizeIs(3));
+  EXPECT_EQ(BlocksOf("/cold/c").at(0).stripe.margin, 2);
+  ASSERT_TRUE(SetPolicy("/cold", "").ok());
+  Run(10s);
+  EXPECT_EQ(Report(), ErasureReport());
+  EXPECT_EQ(Replicas(), 3U + 1 + 1);
+}
+
+TEST_F(StripesTest, EncodingAndReclaimingGoOnAfterAClockWasAhead) {
+  Encode();
+  const auto propose_ahead = [this]() -> Task<Status> {
+    const Result<Answer> answer = co_await ProposeOwn(*core, [this](edit::Edit::Builder edit) {
+      edit.setTimeMs(clock.WallMillis() + int64_t{30} * 86'400'000);
+      edit.initDissolveStripes(0);
+    });
+    co_return answer.status();
+  };
+  CallRun run;
+  Spawn(propose_ahead(), &run);
+  Poll();
+  ASSERT_TRUE(run.done && run.status.ok());
+  core->options.erasure.min_age = 2s;
+  core->options.erasure.reclaim_after = 2s;
+  ASSERT_TRUE(DeletePath("/cold/a").ok());
+  Write("/cold/d", 1000);
+  Run(20s);
+  EXPECT_EQ(Report().deleted_bytes, 0U);
+  EXPECT_NE(BlocksOf("/cold/d").at(0).stripe.id, 0U);
+}
+
+TEST_F(StripesTest, AStripeThatDependsOnARackIsCountedUntilItHasReplicasInAnother) {
+  Encode();
+  EXPECT_EQ(RackDependent(), 0U);
+  JoinNode(NodeInfo(8, "/another"));
+  ReportAll(8, {});
+  Tick();
+  EXPECT_EQ(RackDependent(), 1U);
+  beating.push_back(8);
+  Run(10s);
+  EXPECT_EQ(RackDependent(), 0U);
+  EXPECT_THAT(disks[8], SizeIs(3));
+  EXPECT_EQ(core->blocks.blocks().counts().over, 0U);
+  EXPECT_EQ(Report().margin, 2);
 }
 
 TEST_F(StripesTest, DeletingAllItsFilesFreesAStripeWithoutACopy) {
