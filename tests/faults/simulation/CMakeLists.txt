@@ -95,8 +95,8 @@ if(NOT TUSK_SANITIZE AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
   set_tests_properties(master_simulation master_simulation_counter PROPERTIES LABELS simulation TIMEOUT 600)
 
   tusk_batches(stripes stripe_simulation_histories SOURCES
-    stripes/disk_audit.cc stripes/loss_budget.cc stripes/owed_files.cc stripes/reference_parity.cc stripes/stripe_cluster.cc
-    stripes/stripe_history.cc stripes/stripe_plan.cc stripes/stripe_workload.cc)
+    stripes/disk_audit.cc stripes/loss_budget.cc stripes/owed_files.cc stripes/reference_parity.cc stripes/safety_oracle.cc
+    stripes/stripe_cluster.cc stripes/stripe_history.cc stripes/stripe_plan.cc stripes/stripe_workload.cc)
   tusk_simulated(stripe_simulation SOURCES stripes/stripe_simulation_main.cc ${stripes} ${faults} DEPS ${dfs})
   set(buggy_files "")
   foreach(daemon dfs/namenode dfs/datanode)

@@ -39,6 +39,8 @@ class Nemesis {
   bool MayDie(int node);
   // Gives the DataNode empty disks, whatever it holds.
   void Reinstall(Machine& datanode);
+  // Replaces one of the DataNode's disks with an empty one, if it has several.
+  void ReplaceDisk(const Machine& datanode) { disks_.Replace(datanode, Later()); }
   // No machine that is down boots by itself any more.
   void CancelBoots() { ++era_; }
   void Heal();  // everything but the flipped bits

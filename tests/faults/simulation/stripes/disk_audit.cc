@@ -1,6 +1,7 @@
 #include "tests/faults/simulation/stripes/disk_audit.h"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <set>
 #include <vector>
@@ -9,6 +10,7 @@
 #include "tests/faults/simulation/kernel/machine_disk.h"
 #include "tests/faults/simulation/stored_replicas.h"
 #include "tests/faults/simulation/stripes/reference_parity.h"
+#include "tests/faults/simulation/stripes/safety_oracle.h"
 
 namespace tusk::sim {
 namespace {
@@ -45,6 +47,7 @@ class DiskAudit {
   Status ReadDisks();
   Status CheckContent(const Use& use) const;
   Status CheckReplicas(BlockId id, const std::vector<Use>& uses) const;
+  Status CheckPlaces(const dfs::BlockReport& stripe) const;
   Status CheckStripe(const dfs::BlockReport& stripe, dfs::ErasureReport& totals) const;
   Status CheckPolicies() const;
   const std::vector<Copy>& CopiesOf(BlockId id) const;
@@ -128,23 +131,38 @@ Status DiskAudit::CheckReplicas(BlockId id, const std::vector<Use>& uses) const 
   return Internal(NameOfBlock(id) + " of " + uses.front().path + " is in no stripe, and on " + std::to_string(found) + " disks");
 }
 
+// Only racks with too few nodes excuse a second replica of a member.
+Status DiskAudit::CheckPlaces(const dfs::BlockReport& stripe) const {
+  const dfs::ErasureCode code = stripe.stripe.code;
+  const auto wrong = [&](const std::string& what) { return Internal("stripe " + std::to_string(stripe.stripe.id) + " " + what); };
+  const size_t most_copies =
+      cluster_.CanHold(cluster_.Present(), code) || !SpanSeveralRacks(cluster_.Present(), plan_.run) ? 1 : 2;
+  MemberHolders holders;
+  for (const dfs::BlockReport::Member& member : stripe.members) {
+    const std::vector<Copy>& copies = CopiesOf(member.block.id);
+    if (copies.empty() || copies.size() > most_copies)
+      return wrong("has " + NameOfBlock(member.block.id) + " on " + std::to_string(copies.size()) + " disks");
+    std::ranges::transform(copies, std::back_inserter(holders.emplace_back()), &Copy::node);
+  }
+  if (!SurvivesAnyNodes(code, holders, code.parity)) return wrong("does not survive as many failures as it has parity blocks");
+  if (SpanSeveralRacks(cluster_.Present(), plan_.run) && !SurvivesAnyRack(code, holders, plan_.run))
+    return wrong("does not survive the loss of a rack");
+  return OkStatus();
+}
+
 Status DiskAudit::CheckStripe(const dfs::BlockReport& stripe, dfs::ErasureReport& totals) const {
   const dfs::ErasureCode code = stripe.stripe.code;
   const auto wrong = [&](const std::string& what) { return Internal("stripe " + std::to_string(stripe.stripe.id) + " " + what); };
   if (stripe.members.size() != code.members()) return wrong("has " + std::to_string(stripe.members.size()) + " members");
   if (stripe.stripe.margin != code.parity) return wrong("is said to have a margin of " + std::to_string(stripe.stripe.margin));
-  std::set<int> nodes;
-  std::map<int, int> in_rack;
+  TUSK_TRY(CheckPlaces(stripe));
   std::vector<std::string> data;
   for (size_t index = 0; index < stripe.members.size(); ++index) {
     const dfs::BlockReport::Member& member = stripe.members[index];
     const std::string name = NameOfBlock(member.block.id);
     const std::vector<Copy>& copies = CopiesOf(member.block.id);
-    if (copies.size() != 1) return wrong("has " + name + " on " + std::to_string(copies.size()) + " disks");
     const Copy& copy = copies.front();
-    if (!nodes.insert(copy.node).second) return wrong("has two members on node " + std::to_string(copy.node));
-    if (plan_.run.racks > 1 && ++in_rack[RackOf(copy.node, plan_.run)] > code.parity)
-      return wrong("has too many members in the rack of node " + std::to_string(copy.node));
+    if (copy.bytes != copies.back().bytes) return wrong("has different replicas of " + name);
     if (copy.generation != member.block.generation || copy.bytes.size() != member.block.length)
       return wrong("has " + name + " in another generation or length than the disk");
     if (index >= code.data) {
@@ -216,6 +234,7 @@ Status CheckReportIsCalm(const dfs::ClusterReport& report, const StripeCluster& 
   TUSK_TRY(ExpectFigure("lost stripes", report.erasure.lost, 0));
   TUSK_TRY(ExpectFigure("missing blocks", report.missing, 0));
   TUSK_TRY(ExpectFigure("degraded stripes", report.erasure.degraded, 0));
+  TUSK_TRY(ExpectFigure("stripes that depend on a rack", report.rack_dependent_stripes, 0));
   TUSK_TRY(ExpectFigure("dissolving stripes", report.erasure.dissolving, 0));
   TUSK_TRY(ExpectFigure("stripes that are being encoded", report.erasure.encoding, 0));
   TUSK_TRY(ExpectFigure("blocks with too few replicas", report.under_replicated, 0));

@@ -13,7 +13,7 @@ void LossBudget::BeginRound(bool is_outage) {
     const int rack = RackOf(victims_.front(), plan_.run);
     std::erase_if(victims_, [&](int node) { return RackOf(node, plan_.run) != rack; });
   } else {
-    victims_.resize(static_cast<size_t>(plan_.tolerated_losses));
+    victims_.resize(is_outage && random_.OneIn(3) ? 1 : static_cast<size_t>(plan_.tolerated_losses));
   }
   struck_ = 0;
   lost_replicas_.clear();
@@ -64,6 +64,10 @@ bool LossBudget::StrikeNext() {
     for (uint64_t i = 1 + random_.Below(4); i > 0; --i) cluster_.nemesis().bit_rot().StrikeAnyOf(node, random_);
     return true;
   }
+  if (plan_.run.folders > 1 && random_.OneIn(3)) {
+    cluster_.nemesis().ReplaceDisk(cluster_.MachineOf(node));
+    return true;
+  }
   const uint64_t fate = random_.Below(4);
   if (fate < 2) cluster_.SendAway(node);
   if (fate > 0) cluster_.Wipe(node);
@@ -104,7 +108,10 @@ Status LossBudget::CheckNothingElseIsLost(const OwedFiles& owed) const {
 
 void LossBudget::EndRound() {
   std::vector<int> away(cluster_.away().begin(), cluster_.away().end());
-  while (!away.empty() && (!cluster_.CanHold(cluster_.Present(), plan_.code) || random_.OneIn(3))) {
+  const auto has_enough = [this](const std::vector<int>& nodes) {
+    return plan_.keeps_racks_short ? nodes.size() >= plan_.code.members() : cluster_.CanHold(nodes, plan_.code);
+  };
+  while (!away.empty() && (!has_enough(cluster_.Present()) || random_.OneIn(3))) {
     const auto node = away.begin() + static_cast<long>(random_.Below(away.size()));
     cluster_.BringBack(*node);
     away.erase(node);

@@ -1,7 +1,7 @@
 // The faults that destroy data, and no more of them than the cluster has promised to survive.
 //
 // A round begins when the disks show that every block has its full redundancy. Its victims are drawn then: as many DataNodes as a
-// stripe has parity blocks, or a whole rack. A victim may lose its disk, stay away, or have bits flipped, at any moment. Only
+// stripe has parity blocks, or a whole rack. A victim may lose disks, stay away, or have bits flipped, at any moment. Only
 // replicated blocks can spare it, and only the disks say so, never the NameNode:
 //
 // - Three victims must not have the same block, because three replicas do not survive that.
@@ -22,7 +22,7 @@ class LossBudget {
  public:
   LossBudget(const StripePlan& plan, StripeCluster& cluster, Random& random) : plan_(plan), cluster_(cluster), random_(random) {}
 
-  // Draws the victims. They are a whole rack only for an outage.
+  // Draws the victims. They are a whole rack, or a single node, only for an outage.
   void BeginRound(bool is_outage);
   // Hits the next victim. Returns false if none is left, or if it must be spared now.
   bool StrikeNext();
@@ -30,7 +30,7 @@ class LossBudget {
   void StrikeAll();
   // The cluster would rebuild a member whose last replica it has deleted, so this must be called often to see that.
   Status CheckNothingElseIsLost(const OwedFiles& owed) const;
-  // Brings nodes back until the cluster can hold a stripe, and by chance more.
+  // Brings nodes back until the cluster can hold a stripe, in some plans against the rule for racks, and by chance more.
   void EndRound();
 
   // No victim is hit between these two. `blocks` are those of the file that was written.

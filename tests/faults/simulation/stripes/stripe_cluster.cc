@@ -48,6 +48,8 @@ StripeCluster::StripeCluster(const StripePlan& plan, Random& random, std::functi
 config::Config StripeCluster::ConfigOf(int node) const {
   config::Config config = config::Config::Defaults({dfs::kDfsSettings});
   ConfigureNode(config, node, plan_.namenodes, plan_.heartbeat, plan_.run);
+  if (node >= kFirstDataNodeMachine && node < kFirstDataNodeMachine + plan_.archive_nodes)
+    SetChecked(config, "dfs.datanode_dir", DataFolderOf(0) + ",[ARCHIVE]" + DataFolderOf(1));
   return config;
 }
 

@@ -7,14 +7,18 @@
 
 #include "common/base/try.h"
 #include "tests/faults/simulation/kernel/network.h"
+#include "tests/faults/simulation/kernel/simulated_time.h"
 #include "tests/faults/simulation/stored_replicas.h"
 #include "tests/faults/simulation/stripes/disk_audit.h"
+#include "tests/faults/simulation/stripes/safety_oracle.h"
 
 namespace tusk::sim {
 namespace {
 
 constexpr Nanos kLongestStripeHealing = 90 * kSecond;
 constexpr Nanos kLongestHistory = 600 * kSecond;
+// It outlasts any history, and with a clock's usual error it does not reach the midnight at which the trash gets a checkpoint.
+constexpr Nanos kFastClockLead = 900 * kSecond;
 constexpr Nanos kStripeTimerSlack = 55 * kMilli;
 
 void SpawnDetached(int node, const std::string& name, std::function<void()> work) {
@@ -27,7 +31,9 @@ StripeHistory::StripeHistory(uint64_t seed)
     : plan_(DrawStripePlan(seed)),
       random_(seed * 0x9E3779B97F4A7C15 + 3),
       cluster_(plan_, random_, [this](const std::string& broken) { Fail(broken); }),
-      losses_(plan_, cluster_, random_) {}
+      losses_(plan_, cluster_, random_) {
+  DrawClockOffsets(seed, StripeCluster::kAuditor);
+}
 
 void StripeHistory::Fail(const std::string& broken) {
   if (!is_over_) failure_ = doing_ + ": " + broken;
@@ -66,6 +72,7 @@ Status StripeHistory::Drive() {
   for (int round = 1; round <= plan_.rounds; ++round) {
     const bool is_outage = round > 1 && random_.OneIn(2);
     doing_ = "in round " + std::to_string(round);
+    if (round == plan_.round_after_fast_clock) TUSK_TRY(SetClockAheadOnce());
     if (round > 1) losses_.BeginRound(is_outage);
     if (is_outage) TUSK_TRY(Outage());
     TUSK_TRY(Round([this] { return WorkAWhile(); }, random_.Below(7)));
@@ -114,6 +121,17 @@ void StripeHistory::RewriteBeforeCommit() {
   AwaitWorker();
 }
 
+// A change leaves the wrong time in the namespace.
+Status StripeHistory::SetClockAheadOnce() {
+  const int leader = cluster_.Leader().node();
+  LOG(INFO) << "simulation: the clock of node " << leader << " is ahead for a moment";
+  const Nanos usual = ClockOffset(leader);
+  SetClockOffset(leader, usual + kFastClockLead);
+  const Status changed = fs_->Mkdirs("/meanwhile");
+  SetClockOffset(leader, usual);
+  return changed;
+}
+
 Status StripeHistory::Outage() {
   losses_.StrikeAll();
   if (random_.OneIn(4)) {
@@ -123,7 +141,16 @@ Status StripeHistory::Outage() {
     leader.Boot();
   }
   const Status read = ReadEverything();
-  return read.ok() ? read : Internal("during an outage, " + read.message());
+  const Status kept = read.ok() ? WatchReportedSafety() : read;
+  return kept.ok() ? kept : Internal("during an outage, " + kept.message());
+}
+
+Status StripeHistory::WatchReportedSafety() {
+  for (uint64_t looks = 1 + random_.Below(3); looks > 0; Pause(2)) {
+    TUSK_ASSIGN(const bool has_compared, CheckReportedSafety(plan_, cluster_, owed_, *fs_, *admin_));
+    if (has_compared) --looks;
+  }
+  return OkStatus();
 }
 
 Status StripeHistory::Round(std::function<Status()> work, uint64_t faults) {

@@ -1,8 +1,8 @@
 // One simulated history of a cluster with stripes.
 //
 // Files are written and get a policy. Each round then has work amid faults, of which the loss budget's destroy data, and ends when
-// the audit of the disks passes. A later round may begin with an outage, during which every file must be readable. The last round
-// deletes everything or removes all policies.
+// the audit of the disks passes. A later round may begin with an outage, during which every file must be readable, and the
+// reported safety must be true. The last round deletes everything or removes all policies.
 //
 // Thread: the first thread of the simulation calls Run. Owner: the run.
 #pragma once
@@ -32,7 +32,9 @@ class StripeHistory {
   Status Drive();
   Status Prepare();
   void RewriteBeforeCommit();
+  Status SetClockAheadOnce();
   Status Outage();
+  Status WatchReportedSafety();
   // Runs `work` on the worker's machine amid so many faults, and waits until the cluster has healed.
   Status Round(std::function<Status()> work, uint64_t faults);
   Status WorkAWhile();

@@ -5,7 +5,8 @@ namespace tusk::sim {
 std::string StripePlan::Describe() const {
   std::string text = dfs::Name(code) + (mixes_codes ? " and the other code, " : ", ") + std::to_string(namenodes) +
                      " NameNodes, " + std::to_string(run.datanodes) + " DataNodes in " + std::to_string(run.racks) +
-                     " racks, heartbeats of " + std::to_string(heartbeat / kMilli) + " ms";
+                     " racks with " + std::to_string(run.folders) + " disks each, " + std::to_string(archive_nodes) +
+                     " with an archive, heartbeats of " + std::to_string(heartbeat / kMilli) + " ms";
   for (const auto& [name, value] : run.settings) text += ", " + name + "=" + value;
   for (const auto& [name, count] : run.settings_in_heartbeats) text += ", " + name + "=" + std::to_string(count) + " heartbeats";
   return text;
@@ -29,7 +30,11 @@ StripePlan DrawStripePlan(uint64_t seed) {
 
   RunPlan& run = plan.run;
   run.datanodes = static_cast<int>(plan.code.members() + 1 + random.Below(2));
-  run.racks = OneOf(random, {1, 3});
+  run.racks = OneOf(random, {1, 1, 3, 3, 3, 4});
+  run.folders = OneOf(random, {1, 1, 2});
+  if (run.folders > 1) plan.archive_nodes = OneOf(random, {0, 1, 2, 4, run.datanodes});
+  plan.keeps_racks_short = random.OneIn(2);
+  if (random.OneIn(4)) plan.round_after_fast_clock = OneOf(random, {1, 2});
   run.chunk_bytes = OneOf<uint32_t>(random, {512, 512, 1024});
   run.loses_disks = false;
   run.has_operator = random.OneIn(3);

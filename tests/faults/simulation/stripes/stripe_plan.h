@@ -26,6 +26,9 @@ struct StripePlan {
   bool has_rot = false;
   bool reclaims_soon = false;  // Otherwise a stripe may keep a deleted member to the end.
   int rounds = 2;
+  int archive_nodes = 0;           // The last disk of so many DataNodes is of the type ARCHIVE.
+  bool keeps_racks_short = false;  // A round may end with too few nodes in some racks for the rule of placement.
+  int round_after_fast_clock = 0;  // The leader's clock is ahead for a moment before this round; 0: never.
 
   std::string Describe() const;
 };

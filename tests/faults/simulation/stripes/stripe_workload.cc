@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "common/base/try.h"
+#include "dfs/protocol/storage_policy.h"
 #include "tests/faults/simulation/model.h"
 
 namespace tusk::sim {
@@ -127,7 +128,16 @@ Status StripeWorkload::Write(const std::string& directory) {
   const std::string bytes = DrawBytes(DrawLength());
   LOG(INFO) << "simulation: writes " << bytes.size() << " bytes to " << path;
   losses_.BeginWrite();
-  return Settle(dfs::WriteWholeFile(*fs_, path, bytes, {}), path, bytes, static_cast<uint16_t>(plan_.run.replication));
+  TUSK_TRY(Settle(dfs::WriteWholeFile(*fs_, path, bytes, {}), path, bytes, static_cast<uint16_t>(plan_.run.replication)));
+  return plan_.archive_nodes > 0 && owed_.files.contains(path) ? SetStoragePolicy(path) : OkStatus();
+}
+
+// No node has an SSD, and few may have an archive.
+Status StripeWorkload::SetStoragePolicy(const std::string& path) {
+  const char* const name = OneOf<const char*>(random_, {"COLD", "COLD", "COLD", "WARM", "ALL_SSD", "HOT"});
+  LOG(INFO) << "simulation: gives " << path << " the storage policy " << name;
+  TUSK_TRY(fs_->SetStoragePolicy(path, dfs::FindStoragePolicy(name)->id));
+  return random_.OneIn(3) ? fs_->SatisfyStoragePolicy(path) : OkStatus();
 }
 
 Status StripeWorkload::Append(Taken file) {

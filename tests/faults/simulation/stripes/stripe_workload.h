@@ -41,6 +41,7 @@ class StripeWorkload {
   // Writes files until there are about so many blocks outside the snapshots and the trash.
   Status WriteBlocks(uint64_t wanted);
   Status Write(const std::string& directory);
+  Status SetStoragePolicy(const std::string& path);
   Status Append(Taken file);
   Status Truncate(Taken file);
   // Puts the file into the model if `written` is OK, and deletes it otherwise.
