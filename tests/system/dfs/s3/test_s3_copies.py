@@ -1,16 +1,17 @@
 """An object keeps its ETag, checksum and metadata wherever its bytes go, and other bytes never get them."""
 import contextlib
-import ctypes
 import hashlib
 import itertools
 import os
 import subprocess
+import sys
 
 import pytest
 from local_cluster import BIN
 from s3_gateway import list_keys, s3_client
 
 MIB = 1 << 20
+LIBHDFS = BIN.parent / "dfs/capi/libhdfs.so"
 pytestmark = pytest.mark.cluster("--s3", "--no-console", "--set", "dfs.block_size=4m", "--set", "dfs.trash_interval=1h", nodes=1)
 numbers = itertools.count()
 PARTS = [b"a" * 5 * MIB, b"end"]
@@ -162,14 +163,14 @@ def test_cp_on_the_mount_keeps_the_records(cluster, s3, source, tmp_path, flag):
     assert has_no_record(s3, source, "other")
 
 
-def test_a_move_by_libhdfs_between_two_connections_keeps_the_records(cluster, s3, source):
-    hdfs = ctypes.CDLL(str(next(path for path in (BIN / "libhdfs.so", BIN.parent / "lib/libhdfs.so") if path.exists())))
-    hdfs.hdfsConnectAsUser.restype = ctypes.c_void_p
-    cluster.tusk("dfs", "-chmod", "777", "/buckets")
+@pytest.mark.skipif(not LIBHDFS.exists(), reason="libhdfs is not built")
+def test_a_move_by_libhdfs_between_two_users_keeps_the_records(cluster, s3, source):
     cluster.tusk("dfs", "-chown", "-R", "ann", f"/buckets/{source}")
-    ann, bob = (ctypes.c_void_p(hdfs.hdfsConnectAsUser(f"{cluster.subnet}.254".encode(), 8020, user)) for user in (b"ann", b"bob"))
-    moved = hdfs.hdfsMove(ann, f"/buckets/{source}".encode(), bob, f"/buckets/{source}-copy".encode())
-    for connection in ann, bob:
-        hdfs.hdfsDisconnect(connection)
-    assert moved == 0
+    program = f"""if True:
+        from ctypes import *
+        hdfs = CDLL({str(LIBHDFS)!r})
+        hdfs.hdfsConnectAsUser.restype = c_void_p
+        ann, own = (c_void_p(hdfs.hdfsConnectAsUser(b"default", 0, user)) for user in (b"ann", None))
+        print(hdfs.hdfsMove(ann, b"/buckets/{source}", own, b"/buckets/{source}-copy"))"""
+    assert cluster.output(sys.executable, "-c", program) == "0\n"
     assert facts(s3, f"{source}-copy") == EXPECTED
