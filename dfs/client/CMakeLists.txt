@@ -2,6 +2,7 @@ tusk_library(dfs_client
   SOURCES
     admin.cc
     agreed_length.cc
+    anchor.cc
     atomic_change.cc
     atomic_file.cc
     backup_calls.cc

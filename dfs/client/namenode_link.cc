@@ -8,6 +8,7 @@
 
 #include "common/base/random.h"
 #include "common/rpc/leader_method.h"
+#include "dfs/client/anchor.h"
 #include "dfs/client/on_behalf_of.h"
 #include "dfs/client/watch_session.h"
 #include "dfs/protocol/convert.h"
@@ -142,6 +143,11 @@ void NameNodeLink::FillPlace(wire::CallerId::Builder caller) const {
   caller.setUser(options_.user);
   caller.setHost(options_.host);
   if (const std::string& origin = OnBehalfOf::Address(); !origin.empty()) caller.setOrigin(origin);
+  if (const Anchor* const anchor = AnchorScope::Current()) {
+    auto sent = caller.initAnchor();
+    sent.setPath(anchor->path);
+    sent.setInode(anchor->inode.value());
+  }
 }
 
 void NameNodeLink::FillCaller(wire::CallerId::Builder caller, const RequestIds::Ticket& ticket) const {

@@ -280,6 +280,8 @@ Result<bool> RemoteFileSystem::ForceRecovery(const std::string& path) {
 
 Result<std::unique_ptr<InputStream>> RemoteFileSystem::Open(const std::string& path) {
   TUSK_ASSIGN(const std::string normal, NormalizePath(path));
+  AnchorScope scope;
+  scope.Use(anchor_.get());
   return DfsInputStream::Open(context_, normal);
 }
 

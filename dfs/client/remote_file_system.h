@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "dfs/client/anchor.h"
 #include "dfs/client/atomic_change.h"
 #include "dfs/client/client_context.h"
 #include "dfs/client/file_system.h"
@@ -17,6 +18,8 @@ namespace tusk::dfs {
 class RemoteFileSystem final : public FileSystem {  // one for each of its functions
  public:
   explicit RemoteFileSystem(ClientOptions options) : context_(std::make_shared<ClientContext>(std::move(options))) {}
+  RemoteFileSystem(const RemoteFileSystem& other, Anchor anchor)
+      : context_(other.context_), anchor_(std::make_unique<const Anchor>(std::move(anchor))) {}
 
   ClientContext& context() const { return *context_; }
   std::string Uri() const override;
@@ -96,9 +99,14 @@ class RemoteFileSystem final : public FileSystem {  // one for each of its funct
   Status WriteXattr(const std::string& path, const Xattr& xattr, wire::SetXattrRequest::How how);
   Result<LocatedPage> AskPage(const std::string& normal, const std::string& start_after, uint32_t limit, bool with_locations);
   Result<std::vector<LocatedFile>> ListPages(const std::string& path, bool with_locations);
-  NameNodeLink& namenode() { return context_->namenode(); }
+  // The default argument lives until the end of the caller's full expression, whose requests therefore have the anchor.
+  NameNodeLink& namenode(AnchorScope&& scope = AnchorScope()) {
+    scope.Use(anchor_.get());
+    return context_->namenode();
+  }
 
   const std::shared_ptr<ClientContext> context_;  // streams hold it too
+  const std::unique_ptr<const Anchor> anchor_{};
 };
 
 }  // namespace tusk::dfs

@@ -9,6 +9,7 @@
 #include "common/trace/spans.h"
 #include "dfs/namenode/audit/audited_requests.h"
 #include "dfs/namenode/member.h"
+#include "dfs/namenode/ops/anchor.h"
 #include "dfs/namenode/ops/operation.h"
 #include "dfs/protocol/methods.h"
 
@@ -111,7 +112,8 @@ Task<Status> Measured(Member& member, BoundMethod method, AuditLog* audit, const
     if (!status.ok()) break;
     const Member::Pin pin(member);
     Core& core = *member.core();
-    status = co_await method.serve(core, call, request, reply);
+    if (method.caller != nullptr) status = CheckAnchor(core, method.caller(request));
+    if (status.ok()) status = co_await method.serve(core, call, request, reply);
     if (status.ok() || method.caller == nullptr) break;
     // Who asks for the first time is unknown for as long as a directory service takes. The answer may have arrived since.
     const std::string user(ToView(method.caller(request).getUser()));

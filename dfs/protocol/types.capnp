@@ -13,6 +13,11 @@ struct CallerId {
   user @4 :Text;
   host @5 :Text;            # where the client runs ("127.0.1.3"): for placement and read order
   origin @6 :Text;          # address of the one for whom a gateway asks: for the audit log; empty: the client asks for itself
+  anchor @7 :Anchor;        # if it is set, the request fails unless the path leads to the inode (dfs/client/anchor.h)
+  struct Anchor {
+    path @0 :Text;
+    inode @1 :UInt64;
+  }
 }
 
 struct FileStatus {

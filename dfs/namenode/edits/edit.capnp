@@ -72,6 +72,11 @@ struct Caller {
   host @5 :Text;             # where the client runs: kept with the lease of a file, for those who are refused
   checked @6 :Bool;          # permissions are checked; false: of the superuser, or of a NameNode that did not check any
   groups @7 :List(Text);     # of the user when the entry was proposed, if checked
+  anchor @8 :Anchor;         # if it is set, the entry fails unless the path leads to the inode
+  struct Anchor {
+    path @0 :Data;
+    inode @1 :UInt64;
+  }
 }
 
 struct Block {

@@ -29,6 +29,8 @@ inline constexpr uint16_t kErasureCodingLevel = 3;
 inline constexpr uint16_t kReplacedPermissionsLevel = 4;
 // The same release has added `keepsRecord` to UpdatePipeline and CommitRecovery.
 inline constexpr uint16_t kKeptRecordLevel = kReplacedPermissionsLevel;
+// And `anchor` to the caller of any entry.
+inline constexpr uint16_t kAnchorLevel = kReplacedPermissionsLevel;
 inline constexpr uint16_t kEditLevel = kReplacedPermissionsLevel;
 
 class PeerLevels {

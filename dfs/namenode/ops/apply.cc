@@ -8,6 +8,7 @@
 #include "common/base/try.h"
 #include "dfs/namenode/namespace/quota.h"
 #include "dfs/namenode/namespace/user_quota.h"
+#include "dfs/namenode/ops/anchor.h"
 
 namespace tusk::dfs::namenode {
 
@@ -47,6 +48,7 @@ Status CheckNamed(const Walk& walk, std::string_view path, uint64_t inode) {
 
 Status ApplyEdit(Transaction& tx, const EditContext& context, edit::Edit::Reader edit, Answer& answer) {
   if (edit.which() >= kAppliers.size()) return RefuseKind(edit.which());
+  TUSK_TRY(CheckStampedAnchor(tx, context.who, edit.getCaller()));
   TUSK_TRY(kAppliers[edit.which()](tx, context, edit, answer));
   if (tx.charges.empty() && tx.owner_charges.empty()) return OkStatus();
   Status settled = SettleQuotas(tx);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <boost/asio/post.hpp>
 
+#include "dfs/namenode/ops/anchor.h"
 #include "dfs/namenode/ops/operation.h"
 #include "dfs/protocol/convert.h"
 #include "dfs/protocol/path.h"
@@ -90,7 +91,10 @@ Task<Status> Serve(Core& core, const CallContext& call, Request<kLocations> requ
   }
   auto replies = reply.initMore(more.size());
   for (unsigned i = 0; i < more.size(); ++i) {
-    if (i > 0 && i % kLocatedAtOnce == 0) co_await asio::post(core.context, asio::use_awaitable);
+    if (i > 0 && i % kLocatedAtOnce == 0) {
+      co_await asio::post(core.context, asio::use_awaitable);
+      TUSK_CO_TRY(CheckAnchor(core, request.getCaller()));
+    }
     const auto further = NormalizePath(ToView(more[i]));
     // An error is told to who asks for this file alone.
     if (further.ok()) (void)LocateFile(core, reader, *further, 0, UINT64_MAX, replies[i]);

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cstring>
 
+#include "dfs/namenode/ops/anchor.h"
 #include "dfs/protocol/convert.h"
 #include "dfs/protocol/new_name.h"
 #include "dfs/protocol/path.h"
@@ -120,6 +121,7 @@ Status StampEdit(Core& core, wire::CallerId::Reader caller, edit::Edit::Builder 
   stamped.setAckedUpTo(caller.getAckedUpTo());
   stamped.setUser(caller.getUser());
   stamped.setHost(caller.getHost());
+  TUSK_TRY(StampAnchor(core, caller, stamped));
   TUSK_ASSIGN(const Identity who, Identify(core, caller));
   if (who.superuser) return OkStatus();
   stamped.setChecked(true);

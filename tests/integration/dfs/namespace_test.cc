@@ -1,6 +1,8 @@
 // The client's requests against a real NameNode.
 #include <gmock/gmock.h>
 
+#include "dfs/client/anchor.h"
+#include "dfs/client/atomic_change.h"
 #include "tests/integration/dfs/cluster_fixture.h"
 
 namespace tusk::testing {
@@ -37,6 +39,36 @@ TEST_F(Namespace, DirectoriesFilesAndRenamesFollowTheContract) {
   auto deleted = fs().Delete("/c", true);
   EXPECT_TRUE(deleted.ok() && *deleted);
   EXPECT_FALSE(*fs().Exists("/c/y"));
+}
+
+TEST_F(Namespace, AnAnchoredClientReachesNothingThatHasTakenItsDirectorysPlace) {
+  StartCluster();
+  Write("/shared/table/part", "granted");
+  Write("/secret/part", "secret");
+  const std::shared_ptr<dfs::FileSystem> unowned(std::shared_ptr<dfs::FileSystem>(), &fs());
+  const auto table = dfs::Anchored(unowned, {"/shared/table", fs().Stat("/shared/table")->inode});
+  const std::string part = "/shared/table/part";
+  EXPECT_EQ(*dfs::ReadWholeFile(*table, part, 100), "granted");
+  EXPECT_EQ(dfs::WriteWholeFile(*table, "/shared/table/added", "x", {}), OkStatus());
+
+  ASSERT_EQ(fs().Rename("/shared/table", "/shared/moved"), OkStatus());
+  ASSERT_EQ(fs().CreateSymlink("/secret", "/shared/table"), OkStatus());
+  const std::vector<Status> outcomes{table->Open(part).status(),
+                                     table->Stat(part).status(),
+                                     table->List("/shared/table").status(),
+                                     table->Locate(part).status(),
+                                     table->LocateAll({part}).status(),
+                                     table->GetAcl(part).status(),
+                                     table->GetXattrs(part, {}).status(),
+                                     table->CheckAccess(part, 4),
+                                     table->Create(part, {.overwrite = true}).status(),
+                                     table->Append(part).status(),
+                                     table->Mkdirs("/shared/table/made"),
+                                     table->Rename(part, "/taken"),
+                                     table->Delete(part, false).status(),
+                                     dfs::ChangeAtomically(*table, {.removals = {part}}).status()};
+  for (size_t i = 0; i < outcomes.size(); ++i) EXPECT_EQ(outcomes[i].code(), Code::kAborted) << i << ": " << outcomes[i];
+  EXPECT_EQ(Read(part), "secret");
 }
 
 TEST_F(Namespace, ListsMoreThanOnePage) {

@@ -3,6 +3,7 @@ tusk_test(dfs_namenode_test
   SOURCES
     access_times_test.cc
     acl_test.cc
+    anchor_test.cc
     audit_test.cc
     watch_table_test.cc
     block_map_test.cc
