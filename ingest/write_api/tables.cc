@@ -5,6 +5,7 @@
 #include "common/base/json_text.h"
 #include "common/base/try.h"
 #include "common/base/units.h"
+#include "dfs/client/anchor.h"
 #include "ingest/protocol/settings.h"
 #include "sqlgateway/execution/warehouse/names/table_lookup.h"
 #include "sqlgateway/values/protocol/settings.h"
@@ -50,18 +51,25 @@ Tables::~Tables() {
 Result<std::shared_ptr<OpenTable>> Tables::Find(const std::string& user, const TablePath& path, catalog::Privileges needed) {
   TUSK_ASSIGN(const auto files, users_.Find(user));
   TUSK_ASSIGN(catalog::Relation table, FindTable(files, config_.Get(kWarehouse), path));
-  const auto files_of = [this](const std::string& owner) { return users_.Find(owner); };
-  TUSK_TRY(warehouse::CheckMayWrite(*files, user, files_of, config_.Get(kWarehouse), table, needed)
-               .WithContext(user + (needed == catalog::privilege::kInsert ? " cannot insert into " : " cannot change rows of ") +
-                            table.schema + "." + table.name));
   if (table.definition) {
     TUSK_ASSIGN(const dfs::FileStatus folder, files->Stat(table.folder));
     table.owner = folder.owner;
+    table.inode = folder.inode;
   }
-  TUSK_ASSIGN(const auto owners, users_.Find(table.owner));
+  const dfs::Anchor anchor{table.folder, table.inode};
+  const auto files_of = [this](const std::string& owner) { return users_.Find(owner); };
+  TUSK_TRY(warehouse::CheckMayWrite(*dfs::Anchored(files, anchor), user, files_of, config_.Get(kWarehouse), table, needed)
+               .WithContext(user + (needed == catalog::privilege::kInsert ? " cannot insert into " : " cannot change rows of ") +
+                            table.schema + "." + table.name));
+  TUSK_ASSIGN(const auto unanchored, users_.Find(table.owner));
   const std::lock_guard lock(mutex_);
-  std::shared_ptr<OpenTable>& open = open_[{table.folder, table.owner}];
+  // Only the owner's rows may go on into a table that replaces this one. The owner shares the writer of other users, though,
+  // because two writers would keep taking the row log from each other.
+  const Key anchored{table.folder, table.owner, table.inode};
+  const bool is_anchored = table.owner != user || open_.contains(anchored);
+  std::shared_ptr<OpenTable>& open = open_[is_anchored ? anchored : Key{table.folder, table.owner, dfs::InodeId()}];
   if (!open) {
+    const auto owners = is_anchored ? dfs::Anchored(unanchored, anchor) : unanchored;
     tables::CheckpointFormat format = engines_.Checkpoints(owners);
     format.later = [this, owners](std::function<void()> work) {
       flush_pool_.Submit([owners, work = std::move(work)] { work(); });
@@ -102,7 +110,11 @@ void Tables::ForgetUnused() {
 std::map<std::pair<std::string, std::string>, OpenTable::Facts> Tables::All() {
   std::map<std::pair<std::string, std::string>, OpenTable::Facts> all;
   const std::lock_guard lock(mutex_);
-  for (const auto& [key, table] : open_) all[key] = table->facts();
+  for (const auto& [key, table] : open_) {
+    OpenTable::Facts facts = table->facts();
+    const std::pair name(std::get<0>(key), std::get<1>(key));
+    if (facts.in_use || !all.contains(name)) all[name] = std::move(facts);
+  }
   return all;
 }
 

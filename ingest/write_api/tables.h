@@ -6,6 +6,7 @@
 #include <memory>
 #include <mutex>
 #include <string>
+#include <tuple>
 
 #include "common/config/config.h"
 #include "dfs/client/users.h"
@@ -43,7 +44,9 @@ class Tables {
 
   std::mutex mutex_;
   Quotas quotas_;
-  std::map<std::pair<std::string, std::string>, std::shared_ptr<OpenTable>> open_;  // by folder and owner
+  // The folder, its owner, and the directory at which the owner's files are anchored, or 0.
+  using Key = std::tuple<std::string, std::string, dfs::InodeId>;
+  std::map<Key, std::shared_ptr<OpenTable>> open_;
 };
 
 }  // namespace tusk::sql::ingest

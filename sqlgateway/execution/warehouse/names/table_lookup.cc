@@ -24,10 +24,10 @@ Status CheckMayWrite(dfs::FileSystem& files, const std::string& user, const File
       "permission denied, because the table's owner has not granted " + std::string(catalog::PrivilegeNames(needed).front());
   const Securable object{
       .schema = table.schema, .name = table.name, .path = table.folder, .owner = table.definition ? "" : table.owner};
-  const Result<std::string> lender = FindLender(files, user, files_of, path, object, needed);
+  const Result<std::optional<Lender>> lender = FindLender(files, user, files_of, path, object, needed);
   if (const auto error = DecodeSqlError(lender.status().message()))
     return Status(Code::kPermissionDenied, error->hint.empty() ? not_granted : error->message + ". " + error->hint);
-  if (!lender.ok() || !lender->empty()) return lender.status();
+  if (!lender.ok() || lender->has_value()) return lender.status();
   TUSK_TRY(files.CheckAccess(tables::LogFolder(table.folder), kWriteAndEnter));
   TUSK_ASSIGN(const catalog::AccessList list, catalog::ReadAccessList(files, table.folder, catalog::ObjectType::kTable));
   TUSK_ASSIGN(const bool holds, catalog::HoldsAny(files, table.folder, list, user, needed));

@@ -3,6 +3,7 @@
 #include <set>
 
 #include "common/base/try.h"
+#include "dfs/client/anchor.h"
 #include "sqlgateway/execution/warehouse/privileges/privilege_changes.h"
 #include "sqlgateway/storage/catalog/stored_privileges.h"
 #include "sqlgateway/values/protocol/sql_error.h"
@@ -12,6 +13,12 @@ namespace {
 
 std::string NounAndName(const Securable& object) {
   return object.noun + " " + (object.name.empty() ? object.schema : object.name);
+}
+
+// While a table is borrowed, its path must not be judged by another directory that somebody has put there for a moment.
+const Lender* LenderOfObject(const Transaction& transaction, const Securable& object) {
+  const auto found = transaction.lenders().find(object.path);
+  return found == transaction.lenders().end() ? nullptr : &found->second;
 }
 
 // The list of an object that has no files before its transaction commits.
@@ -65,6 +72,8 @@ Securable AccessControl::OfSchema(const std::string& schema) const {
 }
 
 Result<catalog::AccessList> AccessControl::StoredList(const Securable& object, const std::string& user) {
+  if (LenderOfObject(transaction_, object) != nullptr)
+    return catalog::ReadAccessList(*catalog_.FilesOfTable(object.path), object.path, object.type);
   const bool is_elsewhere = object.type == catalog::ObjectType::kSequence || object.type == catalog::ObjectType::kTable;
   if (!is_elsewhere && transaction_.HasSchema(object.schema) == true) return ListOfUncommitted(object, user);
   auto list = catalog::ReadAccessList(catalog_.files(), object.path, object.type);
@@ -87,9 +96,12 @@ Result<catalog::AccessList> AccessControl::ListOn(const Securable& object, const
 }
 
 Result<bool> AccessControl::Holds(const Securable& object, const std::string& user, catalog::Privileges wanted) {
-  if (object.owner == user) return true;
+  const Lender* const lender = LenderOfObject(transaction_, object);
+  if (lender == nullptr && object.owner == user) return true;
   TUSK_ASSIGN(const catalog::AccessList list, ListOn(object, user));
-  return catalog::HoldsAny(catalog_.files(), object.path, list, user, wanted);
+  const auto files =
+      lender == nullptr ? catalog_.shared_files() : dfs::Anchored(catalog_.shared_files(), {object.path, lender->directory});
+  return catalog::HoldsAny(*files, object.path, list, user, wanted);
 }
 
 Status AccessControl::Require(const Securable& object, const std::string& user, catalog::Privileges wanted) {
@@ -98,7 +110,8 @@ Status AccessControl::Require(const Securable& object, const std::string& user, 
 }
 
 Status AccessControl::RequireOwner(const Securable& object, const std::string& user) {
-  std::string owner = object.owner;
+  const Lender* const lender = LenderOfObject(transaction_, object);
+  std::string owner = lender == nullptr ? object.owner : lender->owner;
   if (owner.empty()) {
     TUSK_ASSIGN(const catalog::AccessList list, ListOn(object, user));
     owner = list.owner;
@@ -125,7 +138,9 @@ Status AccessControl::PrepareForWriter(const catalog::Relation& table, const std
   if (list.keeps_owner) return OkStatus();
   // A job cannot act as the owner, and files that an earlier release left to a grantee stay the grantee's.
   const auto owners = files_of_(table.owner);
-  const Status prepared = owners.ok() ? catalog::KeepOwnerOfNewFiles(**owners, table.folder) : owners.status();
+  const Status prepared = owners.ok()
+                              ? catalog::KeepOwnerOfNewFiles(*dfs::Anchored(*owners, {table.folder, table.inode}), table.folder)
+                              : owners.status();
   return prepared.code() == Code::kPermissionDenied || prepared.code() == Code::kNotFound ? OkStatus() : prepared;
 }
 

@@ -78,7 +78,10 @@ Result<std::shared_ptr<dfs::FileSystem>> PublisherOf(Context& context, const std
   TUSK_ASSIGN(auto gateways, context.names.FilesOfGateway());
   TUSK_ASSIGN(const bool is_superuser, catalog::IsSuperuser(*gateways));
   if (is_superuser) return gateways;
-  const auto has_same_owner = [&](const tables::Change& change) { return change.files == changes.front().files; };
+  const auto owner_of = [&lenders = context.transaction.lenders()](const tables::Change& change) {
+    return lenders.contains(change.folder) ? lenders.at(change.folder).owner : std::string();
+  };
+  const auto has_same_owner = [&](const tables::Change& change) { return owner_of(change) == owner_of(changes.front()); };
   if (has_only_entries && !changes.empty() && std::ranges::all_of(changes, has_same_owner)) return changes.front().files;
   return CannotShareStep("change anything else, unless the gateway runs as a superuser of the DFS");
 }
@@ -126,6 +129,11 @@ Result<tables::Committed> CommitWithRights(Context& context, std::vector<tables:
                   [&](const dfs::RenameStep& one) { return of_gateway.contains(one.from) || of_gateway.contains(one.to); });
     TUSK_TRY(ConfineToUser(catalog.files(), context.user, &step));
     step.renames = renames;
+    // The publisher's files are not anchored at these tables.
+    for (const tables::Change& change : changes) {
+      if (const auto lender = context.transaction.lenders().find(change.folder); lender != context.transaction.lenders().end())
+        step.conditions.push_back({.path = change.folder, .inode = lender->second.directory});
+    }
     return step;
   };
   return tables::CommitWith(*publisher, changes, context.id, context.user, catalog.format(), confined);

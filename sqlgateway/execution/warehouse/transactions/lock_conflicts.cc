@@ -57,6 +57,7 @@ Status CheckUsedTables(Context& context, bool fails_readers, dfs::AtomicChange* 
     if (use.generation == 0) continue;
     const auto newest = context.catalog.Snapshot(folder);
     if (IsReadFailure(newest.status())) return newest.status();
+    if (newest.status().code() == Code::kAborted && context.transaction.lenders().contains(folder)) return Overtaken(folder);
     // The table is gone, or was read with the rights of a view's owner.
     if (!newest.ok()) continue;
     context.transaction.NoteGeneration(folder, **newest);

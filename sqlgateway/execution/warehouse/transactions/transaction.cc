@@ -299,9 +299,10 @@ std::string Transaction::Encode() const {
   out.Text(remote_catalog_);
   Put(uses_, &out);
   out.Number(lenders_.size());
-  for (const auto& [folder, owner] : lenders_) {
+  for (const auto& [folder, lender] : lenders_) {
     out.Text(folder);
-    out.Text(owner);
+    out.Text(lender.owner);
+    out.Number(lender.directory.value());
   }
   reads_.Write(&out);
   return out.Take();
@@ -358,7 +359,9 @@ Result<Transaction> Transaction::Decode(std::string_view bytes) {
   Take(&in, &transaction.uses_);
   for (uint64_t left = in.Number(); left > 0 && in.ok(); --left) {
     const std::string folder(in.Text());
-    transaction.lenders_[folder] = in.Text();
+    Lender& lender = transaction.lenders_[folder];
+    lender.owner = in.Text();
+    lender.directory = dfs::InodeId(in.Number());
   }
   transaction.reads_ = CatalogReads::Read(&in);
   if (!in.AtEnd()) return Corruption("the changes of an open transaction cannot be read");

@@ -115,6 +115,12 @@ struct PrivilegeChange {
   std::string defaults_of{};
 };
 
+// The owner whose rights a transaction uses for one directory. See privileges/borrowed_tables.h.
+struct Lender {
+  std::string owner{};
+  dfs::InodeId directory{};
+};
+
 // A change of a setting, which is undone when its transaction is rolled back or, if it is local, when it ends.
 struct SettingChange {
   std::string name{};
@@ -164,8 +170,9 @@ class Transaction {
   void Forget(const std::string& folder);
   // By folder. They are recorded only in a transaction that can have several statements.
   std::map<std::string, TableUse>& uses() { return uses_; }
-  // The owners whose rights it uses for the tables of others, by folder. See privileges/borrowed_tables.h.
-  std::map<std::string, std::string>& lenders() { return lenders_; }
+  // By folder.
+  std::map<std::string, Lender>& lenders() { return lenders_; }
+  const std::map<std::string, Lender>& lenders() const { return lenders_; }
   CatalogReads& reads() { return reads_; }
   const CatalogReads& reads() const { return reads_; }
   void NoteRead(const std::string& folder, const tables::Snapshot& table);
@@ -190,7 +197,7 @@ class Transaction {
   std::vector<NameChange> names_;
   std::vector<PrivilegeChange> rights_;
   std::map<std::string, TableUse> uses_;
-  std::map<std::string, std::string> lenders_;
+  std::map<std::string, Lender> lenders_;
   CatalogReads reads_;
   std::string remote_catalog_;
   TransactionState state_;

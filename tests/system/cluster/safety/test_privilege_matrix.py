@@ -262,11 +262,68 @@ def test_a_path_that_the_grantee_controls_lends_nothing(servers):
     servers.run("bob", f"CREATE TABLE {schema}_link () WITH (location = 'dfs:///user/bob/{schema}')")
     with pytest.raises(psycopg.errors.InsufficientPrivilege, match="symlink"):
         servers.run("bob", f"INSERT INTO {schema}_link VALUES ('linked', 9)")
-    # The owner of a schema could replace the table with a symlink while the statement runs.
-    servers.run("bob", f"CREATE SCHEMA {schema}_of_bob", f"GRANT ALL ON SCHEMA {schema}_of_bob TO ann")
-    servers.run("ann", f"CREATE TABLE {schema}_of_bob.t (a int)", f"GRANT INSERT ON {schema}_of_bob.t TO bob")
-    with pytest.raises(psycopg.errors.InsufficientPrivilege, match="can rename"):
-        servers.run("bob", f"INSERT INTO {schema}_of_bob.t VALUES (1)")
+
+
+def table_in_schema_of_eve(servers):
+    """Ann has a table in Eve's schema that Bob may change, and one like it elsewhere that nobody else may touch."""
+    schema = f"of_eve{next(SCHEMA_NUMBERS)}"
+    servers.run("eve", f"CREATE SCHEMA {schema}", f"GRANT CREATE ON SCHEMA {schema} TO ann")
+    servers.run("ann", f"CREATE TABLE {schema}.t AS SELECT 'granted' AS a", f"GRANT ALL ON {schema}.t TO bob, eve",
+                f"CREATE TABLE {schema}_secret AS SELECT '{SECRET}' AS a")
+    return schema, f"{WAREHOUSE}/{schema}/t", f"{WAREHOUSE}/public/{schema}_secret"
+
+
+def replace_by_symlink(servers, path, target):
+    servers.cluster.tusk("dfs", "-mv", path, f"{path}_moved", user="eve")
+    servers.cluster.tusk("dfs", "-ln", "-s", target, path, user="eve")
+
+
+@pytest.mark.ci
+def test_grantees_write_a_table_in_the_schema_of_a_third_user(servers):
+    schema, _, _ = table_in_schema_of_eve(servers)
+    for user in "bob", "eve":
+        servers.run(user, f"INSERT INTO {schema}.t VALUES ('{user}')", f"UPDATE {schema}.t SET a = a || '!' WHERE a = '{user}'")
+        servers.cluster.tusk("ingest", "load", f"{schema}.t", "-", stdin='{"a": "ingested"}', user=user)
+    assert servers.run("ann", f"TABLE {schema}.t ORDER BY 1") == [("bob!",), ("eve!",), ("granted",), ("ingested",), ("ingested",)]
+
+
+@pytest.mark.ci
+def test_a_table_that_is_replaced_during_a_statement_takes_no_file_elsewhere(servers):
+    schema, table, secret = table_in_schema_of_eve(servers)
+    before = servers.files_in(secret)
+    with servers.connect("bob") as bob, pytest.raises((psycopg.errors.SerializationFailure, psycopg.errors.InsufficientPrivilege)):
+        bob.execute(f"BEGIN; DELETE FROM {schema}.t WHERE false")
+        with bob.cursor().copy(f"COPY {schema}.t FROM STDIN") as copy:
+            replace_by_symlink(servers, table, secret)
+            copy.write("planted\n")
+    assert servers.files_in(secret) == before
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize("statement", ["TABLE {}", "SELECT count(*) FROM {}", "DELETE FROM {} RETURNING a", "ALTER TABLE {} ADD b int", "COMMIT"])
+def test_a_table_that_is_replaced_during_a_transaction_lends_nothing_of_another(servers, statement):
+    schema, table, secret = table_in_schema_of_eve(servers)
+    before = servers.files_in(secret)
+    with servers.connect("eve") as eve:
+        eve.execute(f"BEGIN; DELETE FROM {schema}.t WHERE {statement == 'COMMIT'}")
+        # This directory is Eve's own, but its log is that of the secret table.
+        servers.cluster.tusk("dfs", "-mv", table, f"{table}_moved", user="eve")
+        servers.cluster.tusk("dfs", "-mkdir", table, user="eve")
+        servers.cluster.tusk("dfs", "-ln", "-s", f"{secret}/_delta_log", f"{table}/_delta_log", user="eve")
+        assert outcome(eve, statement.format(f"{schema}.t"))[0] in ("40001", "42501")
+    assert servers.files_in(secret) == before
+    assert servers.run("ann", f"TABLE {schema}_secret UNION ALL TABLE {schema}.t_moved ORDER BY 1") == [("granted",), (SECRET,)]
+
+
+@pytest.mark.ci
+def test_ingest_writes_nothing_into_what_has_replaced_the_table(servers):
+    schema, table, secret = table_in_schema_of_eve(servers)
+    before = servers.files_in(secret)
+    servers.cluster.tusk("ingest", "load", f"{schema}.t", "-", stdin='{"a": "first"}', user="bob")
+    replace_by_symlink(servers, table, secret)
+    assert not servers.bob_can("ingest", "load", f"{schema}.t", "-", stdin='{"a": "planted"}')
+    assert servers.run("ann", f"TABLE {schema}.t_moved ORDER BY 1") == [("first",), ("granted",)]
+    assert servers.files_in(secret) == before
 
 
 @pytest.mark.ci

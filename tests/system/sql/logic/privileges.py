@@ -163,10 +163,7 @@ class Round:
         elif roll < 0.3:
             self.change_privileges()
         elif roll < 0.72:
-            # The owner of a schema cannot change the rows of another user's table in it.
-            only_reads = user == self.owner != self.tables[table]
-            templates = [one for one in ON_ROWS if not only_reads or one.startswith(("SELECT", "COPY {t} TO", "CREATE"))]
-            if self.compare(user, self.fill(self.chance.choice(templates), table)):
+            if self.compare(user, self.fill(self.chance.choice(ON_ROWS), table)):
                 # The owner must still read all rows, and a forbidden column is only noticed in a table that has one.
                 self.compare(self.tables[table], self.fill("INSERT INTO {t} VALUES (0, 0) ON CONFLICT DO NOTHING; SELECT * FROM {t}", table))
         elif roll < 0.8:

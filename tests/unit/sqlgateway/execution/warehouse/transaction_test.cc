@@ -120,6 +120,15 @@ TEST(Transaction, IsTheSameInTheNextWorker) {
   EXPECT_FALSE(Transaction::Decode(transaction.Encode() + "x").ok());
 }
 
+TEST(Transaction, RemembersWhichDirectoryItHasBorrowed) {
+  Transaction transaction;
+  transaction.lenders()["/t"] = {"ann", dfs::InodeId(7)};
+  const auto read = Transaction::Decode(transaction.Encode());
+  ASSERT_TRUE(read.ok()) << read.status();
+  EXPECT_EQ(read->lenders().at("/t").owner, "ann");
+  EXPECT_EQ(read->lenders().at("/t").directory, dfs::InodeId(7));
+}
+
 TEST(Transaction, RightsFollowTheirRelation) {
   Transaction transaction;
   transaction.Add(PrivilegeChange{.schema = "public", .name = "a", .user = "ann", .privileges = catalog::privilege::kSelect});
