@@ -40,6 +40,32 @@ bool HasForeignText(Work& work, const catalog::Relation& holder) {
          !work.catalog.IsSigned(holder);
 }
 
+// Whether the gateway rewrites the holder for the user, who does not own it.
+Result<bool> FollowsThroughGateway(Work& work, const catalog::Relation& holder) {
+  return holder.is_table() ? warehouse::IsMaterializedViewOfOther(work.names, holder)
+                           : warehouse::NeedsGateway(work.names, holder);
+}
+
+// Returns nothing unless the dependent, which has this name by now, is another user's materialized view.
+Result<std::optional<warehouse::Target>> BorrowMaterializedView(Work& work, const dialect::Name& name,
+                                                                const warehouse::Dependent& dependent) {
+  if (dependent.holder.owner == work.state.user) return std::optional<warehouse::Target>();
+  TUSK_ASSIGN(catalog::Relation view, CurrentDefinition(work, name, dependent.holder));
+  TUSK_ASSIGN(const bool is_of_other, warehouse::IsMaterializedViewOfOther(work.names, view));
+  if (!is_of_other) return std::optional<warehouse::Target>();
+  TUSK_TRY(work.names.borrowed().BorrowFrom({view.owner, view.inode}, view.folder));
+  TUSK_ASSIGN(tables::SnapshotPtr snapshot, work.names.Snapshot(view));
+  // The search has read by path, so the text that it has found may not be the owner's.
+  tables::Metadata metadata = snapshot->metadata;
+  size_t index = 0;
+  bool has_found_text = false;
+  warehouse::EditTexts(&metadata, [&](const warehouse::StoredText* stored) {
+    if (index++ == dependent.index) has_found_text = stored->text == dependent.text.text;
+  });
+  if (!has_found_text || !warehouse::MaterializedViewOf(metadata)) return work.names.NoteMovedDefinition();
+  return std::optional(warehouse::Target{std::move(view), std::move(snapshot)});
+}
+
 // `followed` is the new name of a relation, if that is the only reason for the change.
 Status ReplaceText(Work& work, const dialect::Name& holder, const warehouse::Dependent& dependent, const std::string& text,
                    const dialect::Name& followed = {}) {
@@ -48,6 +74,13 @@ Status ReplaceText(Work& work, const dialect::Name& holder, const warehouse::Dep
     if (index++ == dependent.index) stored->text = text;
   };
   if (dependent.holder.is_table()) {
+    TUSK_ASSIGN(const std::optional<warehouse::Target> of_other, BorrowMaterializedView(work, holder, dependent));
+    if (of_other) {
+      tables::Metadata edited = of_other->snapshot->metadata;
+      warehouse::EditTexts(&edited, replace);
+      warehouse::ChangeMetadata(work, *of_other, std::move(edited), "ALTER TABLE");
+      return OkStatus();
+    }
     return EditTable(work, holder, "ALTER TABLE", [&](tables::Metadata* metadata) {
       warehouse::EditTexts(metadata, replace);
       return OkStatus();
@@ -79,8 +112,8 @@ Status FollowColumnsInQuery(Work& work, const warehouse::Dependent& dependent, c
   });
   if (!differs) return OkStatus();
   const Status allowed = RequireMayRewrite(work, {dependent}, change);
-  TUSK_ASSIGN(const bool is_of_other, warehouse::NeedsGateway(work.names, dependent.holder));
-  if (!allowed.ok() || is_of_other) {
+  TUSK_ASSIGN(const bool is_of_other, FollowsThroughGateway(work, dependent.holder));
+  if (!allowed.ok() || (is_of_other && !dependent.holder.is_table())) {
     // The columns that a star gains at the end of a query on one relation are left out when the view is read.
     const bool only_gains = std::equal(before.begin(), before.end(), after.begin());
     const auto relations =
@@ -172,7 +205,7 @@ Status RequireMayRewrite(Work& work, const Dependents& dependents, const std::st
           "cannot " + change + ", because " + DescribeDependent(work, dependent) + " has DuckDB's syntax and cannot follow",
           "Drop the view, and create it again afterwards.");
     }
-    TUSK_ASSIGN(const bool needs_gateway, warehouse::NeedsGateway(work.names, holder));
+    TUSK_ASSIGN(const bool needs_gateway, FollowsThroughGateway(work, holder));
     const Status as_owner = needs_gateway && !dependent.references.empty() ? OkStatus() : RequireOwner(work, holder);
     if (!as_owner.ok() && FromStatus(as_owner).code != sqlstate::kNoPermission) return as_owner;
     // Writing a view anew would vouch for a text that somebody else has put under its owner's name.

@@ -251,7 +251,7 @@ Status Dropper::DropDependent(const warehouse::Dependent& dependent) {
     case DroppedRole::kColumnType: {
       const dialect::AlterAction drop{
           .kind = dialect::AlterAction::Kind::kDropColumn, .column = dependent.text.part, .if_exists = true, .cascade = true};
-      if (KindOfRelation(work_, dependent.holder) == ObjectKind::kMaterializedView) return DropRelation(holder);
+      if (KindOfRelation(work_, dependent.holder) == ObjectKind::kMaterializedView) return DropDependentView(dependent.holder);
       return Run(work_, dialect::AlterTable{ObjectKind::kTable, holder, false, {drop}}).status();
     }
     default: return DropPartOfTable(dependent);
@@ -271,8 +271,10 @@ Status Dropper::DropDependentView(const catalog::Relation& view) {
   }
   if (!begun_.insert(name).second) return OkStatus();
   Expect(name);
-  TUSK_TRY(
-      DropDependents(warehouse::DependentsOf(work_.names, {warehouse::ObjectId::Kind::kRelation, name}), "view " + name.name));
+  TUSK_TRY(DropDependents(warehouse::DependentsOf(work_.names, {warehouse::ObjectId::Kind::kRelation, name}),
+                          (view.is_table() ? "materialized view " : "view ") + name.name));
+  // It may have followed a rename in this transaction. Its marker stays, and does no harm.
+  if (view.is_table()) work_.transaction.Forget(view.folder);
   work_.transaction.Add(
       {.kind = warehouse::NameChange::Kind::kDrop, .schema = name.schema, .name = name.name, .replaced_oid = view.oid});
   return OkStatus();

@@ -1,4 +1,4 @@
-"""A reader's view neither stops the owner of a table, nor gives that owner anything. The outcomes are those of PostgreSQL 15, except in the last test."""
+"""A reader's view neither stops the owner of a table, nor gives that owner anything. The outcomes are those of PostgreSQL 15, except for concurrent changes."""
 import pytest
 from local_cluster import LocalCluster
 
@@ -72,5 +72,56 @@ def test_a_view_that_is_replaced_meanwhile_stays_as_its_owner_left_it(cluster: L
         done = cluster.psql("ann", "BEGIN", change, replace, "COMMIT")
         assert "ERROR:  40001" in done.stderr, done.stderr
         assert cluster.sql("bob", "TABLE on_raced", "TABLE raced.t").split() == ["2", "1"]
-    cluster.sql("bob", "CREATE MATERIALIZED VIEW kept AS TABLE raced.t")
-    assert "Let bob drop it first" in cluster.psql("ann", "DROP TABLE raced.t CASCADE").stderr
+
+
+@pytest.mark.parametrize("refresh", ["manual", "continuous"])
+def test_materialized_views_follow_and_go_with_the_table(cluster: LocalCluster, refresh: str) -> None:
+    source, shut = f"source_{refresh}", f"shut_{refresh}"
+    share(cluster, source)
+    cluster.sql("ann", f"GRANT CREATE ON SCHEMA {source} TO bob")
+    cluster.sql("bob", f"CREATE SCHEMA {shut}", f"REVOKE ALL ON SCHEMA {shut} FROM PUBLIC", f"GRANT USAGE ON SCHEMA {shut} TO eve")
+    views = [f"public.open_{refresh}", f"{shut}.m", f"{source}.m"]
+    for view in views:
+        cluster.sql("bob", f"CREATE MATERIALIZED VIEW {view} WITH (refresh = '{refresh}') AS SELECT * FROM {source}.t", f"GRANT SELECT ON {view} TO eve")
+    cluster.sql("eve", f"CREATE VIEW top_{refresh} AS TABLE {shut}.m")
+    renamed = f"renamed_{refresh}"
+    changes = [(f"ALTER TABLE {source}.t RENAME TO u", source), (f"ALTER TABLE {source}.u RENAME a TO c", source),
+               (f"ALTER TABLE {source}.u ADD d int", source), (f"ALTER SCHEMA {source} RENAME TO {renamed}", renamed)]
+    for rows, (change, schema) in enumerate(changes, 2):
+        cluster.sql("ann", change, f"INSERT INTO {schema}.u VALUES (1)")
+        views[2] = f"{schema}.m"
+        for view in views:
+            cluster.sql("bob", f"REFRESH MATERIALIZED VIEW {view}" if refresh == "manual" else f"WAIT FOR VIEW {view}")
+            assert cluster.sql("eve", f"SELECT sum(a) FROM {view}") == str(rows), change
+            assert_fails(cluster, "ann", "42501", f"TABLE {view}")
+    assert {line.split()[2] for line in cluster.tusk("dfs", "-ls", "-R", f"{WAREHOUSE}/{shut}").splitlines()} == {"bob"}
+    assert_fails(cluster, "ann", "2BP01", f"DROP TABLE {renamed}.u")
+    cluster.sql("ann", "BEGIN", f"DROP TABLE {renamed}.u CASCADE", "ROLLBACK")
+    assert cluster.sql("eve", f"SELECT count(*) FROM top_{refresh}") == "5"
+    cluster.sql("ann", "BEGIN", f"ALTER TABLE {renamed}.u RENAME TO old", f"DROP TABLE {renamed}.old CASCADE", "COMMIT")
+    for view in (*views, f"top_{refresh}"):
+        assert_fails(cluster, "eve", "42P01", f"TABLE {view}")
+    assert ".transaction-" not in cluster.tusk("dfs", "-ls", "-R", WAREHOUSE)
+    cluster.sql("bob", f"DROP SCHEMA {shut}")
+
+
+def test_a_materialized_view_follows_a_type_and_goes_with_it(cluster: LocalCluster) -> None:
+    cluster.sql("ann", "CREATE TYPE mood AS ENUM ('calm')")
+    cluster.sql("bob", "CREATE MATERIALIZED VIEW moods AS SELECT 'calm'::mood AS a")
+    cluster.sql("ann", "ALTER TYPE mood RENAME TO temper")
+    assert cluster.sql("bob", "REFRESH MATERIALIZED VIEW moods", "SELECT a, pg_typeof(a) FROM moods") == "calm|temper"
+    cluster.sql("ann", "DROP TYPE temper CASCADE")
+    assert_fails(cluster, "bob", "42P01", "TABLE moods")
+
+
+def test_the_renaming_transaction_does_not_own_the_materialized_view(cluster: LocalCluster) -> None:
+    share(cluster, "lent")
+    cluster.sql("bob", "CREATE MATERIALIZED VIEW kept AS TABLE lent.t")
+    # This is a second name for the view's directory, whose file Ann owns.
+    cluster.sql("bob", "GRANT SELECT ON kept TO ann")
+    cluster.sql("ann", f"CREATE TABLE lent.alias () WITH (location = 'dfs://{WAREHOUSE}/public/kept')")
+    cluster.sql("bob", "REVOKE SELECT ON kept FROM ann")
+    for name in ("kept", "lent.alias"):
+        for statement in ("TABLE {}", "SELECT count(*) FROM {}", "REFRESH MATERIALIZED VIEW {}", "GRANT SELECT ON {} TO eve", "DROP MATERIALIZED VIEW {}",
+                          "ALTER MATERIALIZED VIEW {} RENAME a TO b", "COMMENT ON MATERIALIZED VIEW {} IS 'x'"):
+            assert_fails(cluster, "ann", "42501", "BEGIN", "ALTER TABLE lent.t RENAME TO u", statement.format(name))
