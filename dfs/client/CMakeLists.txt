@@ -12,6 +12,7 @@ tusk_library(dfs_client
     block_writer.cc
     change_watch.cc
     client_context.cc
+    conditional_delete.cc
     copied_record.cc
     data_connections.cc
     directory_attributes.cc

@@ -76,6 +76,8 @@ class RemoteFileSystem final : public FileSystem {  // one for each of its funct
   // These are the requests of atomic_change.h.
   Status Send(const AtomicChange& change);
   Result<std::string> AskLocation(InodeId inode);
+  // conditional_delete.cc
+  Status SendDelete(const std::string& path, const std::vector<PathCondition>& conditions);
   // versioned_listing.cc
   Result<VersionedListing> AskVersions(const VersionQuery& query);
   // remote_snapshots.cc

@@ -44,7 +44,7 @@ constexpr Route RouteOf(uint16_t id) {
   if (IsOneOfMethods<kMkdirs, kCreate, kAddBlock, kAbandonBlock, kBumpGeneration, kUpdatePipeline, kComplete, kRename, kDelete,
                      kSetReplication, kSetTimes, kPublish, kAppend, kTruncate, kConcat, kSetPermission, kSetOwner, kSetAcl,
                      kSetXattr, kSetQuota, kSnapshot, kSetUserQuota, kSetStoragePolicy, kSatisfyStoragePolicy, kCreateSymlink,
-                     kRenameAll, kAtomicChange, kAtomicComplete, kSetErasurePolicy>(id)) {
+                     kRenameAll, kAtomicChange, kAtomicComplete, kConditionalDelete, kSetErasurePolicy>(id)) {
     return Route::kChange;
   }
   return Route::kLeader;

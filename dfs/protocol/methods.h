@@ -97,6 +97,7 @@ inline constexpr NameNodeMethod<wire::RenameAllRequest, wire::RenameAllReply> kR
 inline constexpr NameNodeMethod<wire::AtomicChangeRequest, wire::AtomicChangeReply> kAtomicChange{66, "atomic_change",
                                                                                                   "renameAll"};
 inline constexpr NameNodeMethod<wire::CompleteRequest, wire::CompleteReply> kAtomicComplete{67, "atomic_complete", "complete"};
+inline constexpr NameNodeMethod<wire::DeleteRequest, wire::DeleteReply> kConditionalDelete{73, "conditional_delete", "delete"};
 inline constexpr NameNodeMethod<wire::ListVersionsRequest, wire::ListVersionsReply> kListVersions{68, "list_versions",
                                                                                                   "getfileinfo"};
 inline constexpr NameNodeMethod<wire::WatchPathsRequest, wire::WatchPathsReply> kWatchPaths{58, "watch_paths",
@@ -144,7 +145,7 @@ using NameNodeMethods =
                kGetXattrs, kSetQuota, kSnapshot, kListSnapshots, kSnapshotDiff, kExpunge, kSetUserQuota, kUserQuotas,
                kSetStoragePolicy, kSatisfyStoragePolicy, kCreateSymlink, kRenameAll, kRefreshNodes, kTellDataNode, kOpenFiles,
                kFindBlock, kMetaSave, kSettings, kRegister, kHeartbeat, kBlockReport, kBlockEvents, kCommitRecovery, kAwaitOrders,
-               kPrepareBackup, kRestoreInodes, kWatchPaths, kAwaitChanges, kAtomicChange, kAtomicComplete, kListVersions,
-               kSetErasurePolicy, kGetErasurePolicy, kLocateStripe, kCommitStripe>;
+               kPrepareBackup, kRestoreInodes, kWatchPaths, kAwaitChanges, kAtomicChange, kAtomicComplete, kConditionalDelete,
+               kListVersions, kSetErasurePolicy, kGetErasurePolicy, kLocateStripe, kCommitStripe>;
 
 }  // namespace tusk::dfs

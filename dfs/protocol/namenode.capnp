@@ -185,6 +185,8 @@ struct DeleteRequest {  # errors: notEmpty (not recursive), failedPrecondition (
   path @1 :Text;
   recursive @2 :Bool;
   skipTrash @3 :Bool;  # delete it for good, also where deleted files go to the trash (dfs.trash_interval)
+  # These are sent with the method conditional_delete, which an earlier NameNode refuses. errors: as for AtomicChangeRequest
+  conditions @4 :List(Atomic.PathCondition);
 }
 struct DeleteReply {
   deleted @0 :Bool;

@@ -151,6 +151,7 @@ struct Delete {
   recursive @1 :Bool;
   trash @2 :Data;            # "/user/ann/.Trash": it moves there; empty: it is deleted for good
   inode @3 :UInt64;          # what the path must name, with no symlink on the way; 0: whatever it names
+  conditions @4 :List(Atomic.PathCondition);  # checked first
 }
 
 struct SetReplication {

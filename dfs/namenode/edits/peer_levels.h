@@ -31,6 +31,8 @@ inline constexpr uint16_t kReplacedPermissionsLevel = 4;
 inline constexpr uint16_t kKeptRecordLevel = kReplacedPermissionsLevel;
 // And `anchor` to the caller of any entry.
 inline constexpr uint16_t kAnchorLevel = kReplacedPermissionsLevel;
+// It has also added `conditions` to Delete.
+inline constexpr uint16_t kConditionalDeleteLevel = kReplacedPermissionsLevel;
 inline constexpr uint16_t kEditLevel = kReplacedPermissionsLevel;
 
 class PeerLevels {

@@ -1,5 +1,6 @@
 // delete: a file or a whole tree, in one entry: into the trash, if there is one, or for good; what a large tree then leaves
 // behind is reclaimed by later entries.
+#include "dfs/namenode/ops/atomic_change.h"
 #include "dfs/namenode/ops/operation.h"
 #include "dfs/namenode/ops/visit_tree.h"
 #include "dfs/protocol/path.h"
@@ -32,6 +33,7 @@ Result<Deleted> ApplyDelete(Transaction& tx, const EditContext& context, const D
 
 Status Apply(Transaction& tx, const EditContext& context, EditOf<EditKind::DELETE> entry, Answer& answer) {
   const auto edit = entry.getDelete();
+  TUSK_TRY(CheckConditions(tx, context.who, edit.getConditions()));
   const Deletion deletion{BytesOf(edit.getPath()), BytesOf(edit.getTrash()), edit.getRecursive(), edit.getInode()};
   TUSK_ASSIGN(const Deleted deleted, ApplyDelete(tx, context, deletion));
   answer.deleted = deleted.existed;
@@ -61,6 +63,15 @@ bool HasTrash(const CoreOptions& options, std::string_view path) {
          (scope.empty() || PathParent(path) == scope || PathParent(PathParent(path)) == scope);
 }
 
+Status CopyConditionsOfDelete(const Core& core, WireConditions::Reader conditions, edit::Delete::Builder removal) {
+  if (conditions.size() == 0) return OkStatus();
+  TUSK_TRY(CheckAtomicChange(core, conditions.size(), 0));
+  TUSK_ASSIGN(const uint16_t level, core.peer_levels.CommonLevel(core.replication.addresses(), core.replication.own_address()));
+  if (level < kConditionalDeleteLevel)
+    return {Code::kUnimplemented, "cannot delete with a condition: a NameNode has an earlier release; upgrade it"};
+  return CopyConditions(conditions, removal.initConditions(conditions.size()));
+}
+
 }  // namespace
 
 Task<Status> Serve(Core& core, const CallContext&, Request<kDelete> request, Reply<kDelete> reply) {
@@ -81,12 +92,16 @@ Task<Status> Serve(Core& core, const CallContext&, Request<kDelete> request, Rep
                                              removal.setPath(DataOf(path));
                                              removal.setRecursive(request.getRecursive());
                                              removal.setTrash(DataOf(trash));
-                                             return OkStatus();
+                                             return CopyConditionsOfDelete(core, request.getConditions(), removal);
                                            },
                                            trash.empty() ? SpaceEffect::kFrees : SpaceEffect::kAny));
   reply.setDeleted(answer.deleted);
   if (answer.inode != InodeId()) reply.setTrash(FullPath(core.state->view(), answer.inode));
   co_return OkStatus();
+}
+
+Task<Status> Serve(Core& core, const CallContext& call, Request<kConditionalDelete> request, Reply<kConditionalDelete> reply) {
+  return Serve(core, call, Request<kDelete>(request), reply);
 }
 
 }  // namespace tusk::dfs::namenode

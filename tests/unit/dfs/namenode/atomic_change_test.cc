@@ -159,6 +159,30 @@ TEST_F(AtomicChanges, CloseAFileOnlyIfTheConditionsHold) {
   EXPECT_EQ(XattrsOf("/table/part").at(0).value, "v" + VersionAt("/table/part"));
 }
 
+TEST_F(AtomicChanges, MoveAFileToTheTrashOnlyIfTheConditionsHoldAndAllMembersCheckThem) {
+  options.trash_interval = std::chrono::hours(1);
+  Restart();
+  const auto delete_if = [&](const std::string& version) {
+    return Call<kConditionalDelete>([&](auto request) {
+      FillCaller(request.initCaller(), client);
+      request.setPath("/table/part");
+      ToWire(PathCondition{.path = "/table/part", .version = version}, request.initConditions(1)[0]);
+    });
+  };
+  const std::string peer = "10.0.1.2:8020", version = VersionAt("/table/part");
+  replicated_log->peers = {peer};
+  core->peer_levels.Note(peer, kErasureCodingLevel);
+  EXPECT_EQ(delete_if(version).code(), Code::kUnimplemented);
+  core->peer_levels.Note(peer, kConditionalDeleteLevel);
+  EXPECT_TRUE(IsFailedCondition(delete_if("another")));
+  ASSERT_EQ(delete_if(version), OkStatus());
+  EXPECT_FALSE(StatPath("/table/part").ok());
+  EXPECT_TRUE(StatPath("/user/tester/.Trash/Current/table/part").ok());
+  const uint32_t digest = core->state->Digest();
+  Restart();
+  EXPECT_EQ(core->state->Digest(), digest);
+}
+
 TEST_F(AtomicChanges, HaveVersionsThatFollowContentAndPermissions) {
   AddNodes(3);
   WriteFile("/a", {100});
