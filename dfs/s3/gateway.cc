@@ -41,6 +41,7 @@ Status Run(Operation operation, const Call& call) {
     case Operation::kListMultipartUploads: return ListMultipartUploads(call);
     case Operation::kDeleteObjects: return DeleteObjects(call);
     case Operation::kGetObject: return GetObject(call);
+    case Operation::kGetObjectAttributes: return GetObjectAttributes(call);
     case Operation::kGetObjectTagging: return GetObjectTagging(call);
     case Operation::kPutObject: return PutObject(call);
     case Operation::kCopyObject: return CopyObject(call);
@@ -67,13 +68,9 @@ http::Response ErrorDocument(const http::Request& request, const Status& status,
   return response;
 }
 
-// The signature is not checked here, because a request with a wrong one is refused as soon as it has a thread.
-std::string ClaimedUser(const http::Request& request, const std::vector<std::string>& domains) {
-  const Result<S3Request> parsed = ParseRequest(request, domains);
-  if (!parsed.ok()) return "";
-  const std::string key = ClaimedAccessKey(*parsed);
-  const std::optional<net::Identity> token = security::ParseS3AccessKey(key);
-  return token ? token->user : key;
+// After the status 200, some clients take every error for success unless it is InternalError. All of them repeat that one.
+Status AsLateError(const Status& status) {
+  return Refuse(Error::kInternalError, std::string(ErrorCodeOf(status).name) + ": " + status.message());
 }
 
 // Counts the bytes of both bodies, and knows how far the exchange has come.
@@ -150,7 +147,7 @@ void Gateway::AddRoutes(http::HttpServer& server) {
   });
   for (const char* method : {"GET", "PUT", "POST", "DELETE", "OPTIONS"})
     server.Stream(method, "/", [this](http::Exchange& exchange) { Serve(exchange); });
-  server.ShareAmongUsers([this](const http::Request& request) { return ClaimedUser(request, options_.domains); },
+  server.ShareAmongUsers([this](const http::Request& request) { return ShareOf(request); },
                          [this](const http::Request& request) {
                            const Status busy =
                                Refuse(Error::kSlowDown, "you have too many requests under way; send fewer at a time");
@@ -182,12 +179,24 @@ Result<Account> Gateway::FindAccount(const std::string& access_key) const {
   return Account{token->user, security::S3SecretKeyOf({*token, net::KeyOf(*options_.secret, *token)})};
 }
 
-Status Gateway::Answer(http::Exchange& exchange, std::string* call_name) {
+Result<Caller> Gateway::FindCaller(S3Request* request) const {
+  return Authenticate(
+      request, [this](const std::string& key) { return FindAccount(key); }, net::SecondsNow());
+}
+
+// Access keys are no secret, so only a valid signature takes a user's place. All other requests have one share together.
+std::string Gateway::ShareOf(const http::Request& request) const {
+  Result<S3Request> parsed = ParseRequest(request, options_.domains);
+  if (!parsed.ok()) return "";
+  const Result<Caller> caller = FindCaller(&*parsed);
+  return caller.ok() ? caller->user : "";
+}
+
+Status Gateway::Answer(http::Exchange& exchange, KeepAlive& keep_alive, std::string* call_name) {
   TUSK_ASSIGN(S3Request request, ParseRequest(exchange.request(), options_.domains));
   if (options_.secret && !exchange.request().is_encrypted)
     return Refuse(Error::kAccessDenied, "this cluster is secured; write https:// in the endpoint");
-  const Result<Caller> caller = Authenticate(
-      &request, [this](const std::string& key) { return FindAccount(key); }, net::SecondsNow());
+  const Result<Caller> caller = FindCaller(&request);
   if (!caller.ok()) {
     ++refused_credentials;
     return caller.status();
@@ -198,7 +207,9 @@ Status Gateway::Answer(http::Exchange& exchange, std::string* call_name) {
   TUSK_ASSIGN(const std::shared_ptr<FileSystem> files, users_.Find(caller->user));
   const std::string& peer = exchange.request().peer;
   const OnBehalfOf client(peer.substr(0, peer.rfind(':')));
-  return Run(route.operation, {exchange, request, *caller, options_.paths, *files, *options_.own_files});
+  const Call call{exchange, keep_alive, request, *caller, options_.paths, *files, *options_.own_files};
+  TUSK_TRY(call.CheckExpectedOwner(request.bucket, "x-amz-expected-bucket-owner"));
+  return Run(route.operation, call);
 }
 
 void Gateway::CountError(std::string_view code) {
@@ -209,10 +220,12 @@ void Gateway::CountError(std::string_view code) {
 void Gateway::Serve(http::Exchange& exchange) {
   const auto begin = std::chrono::steady_clock::now();
   CountedExchange counted(exchange, received_bytes_, sent_bytes_);
+  KeepAlive keep_alive(counted);
   std::string call_name;
   requests_.Increment();
   running_.Increment();
-  const Status status = Answer(counted, &call_name);
+  const Status status = Answer(counted, keep_alive, &call_name);
+  const bool lacks_document = keep_alive.Stop();
   running_.Decrement();
   if (!call_name.empty()) {
     metrics_
@@ -230,6 +243,7 @@ void Gateway::Serve(http::Exchange& exchange) {
     // The query is left out, because it may have a signature.
     LOG(WARNING) << call_name << " " << request.path << " from " << request.peer << " (request " << request_id << "): " << status;
   }
+  if (lacks_document) static_cast<void>(keep_alive.Answer(ErrorDocument(request, AsLateError(status), request_id)));
   // An answer that is shorter than its length ends the connection.
   if (counted.has_answered()) return;
   if (!call_name.empty()) counted.DiscardBody();

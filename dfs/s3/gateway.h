@@ -13,6 +13,7 @@
 #include "common/net/token.h"
 #include "common/observe/metrics.h"
 #include "dfs/client/users.h"
+#include "dfs/s3/calls/keep_alive.h"
 #include "dfs/s3/store/names.h"
 #include "dfs/s3/wire/authentication.h"
 
@@ -38,7 +39,10 @@ class Gateway {
   void Serve(http::Exchange& exchange);
   void CountError(std::string_view code);
   // Sets `call_name` as soon as it is known.
-  Status Answer(http::Exchange& exchange, std::string* call_name);
+  Status Answer(http::Exchange& exchange, KeepAlive& keep_alive, std::string* call_name);
+  // Returns the user in whose share of the server the request counts.
+  std::string ShareOf(const http::Request& request) const;
+  Result<Caller> FindCaller(S3Request* request) const;
   Result<Account> FindAccount(const std::string& access_key) const;
 
   const Options options_;

@@ -9,6 +9,7 @@
 
 #include "common/base/clock.h"
 #include "common/base/try.h"
+#include "dfs/client/expiry_time.h"
 #include "dfs/protocol/path.h"
 #include "dfs/s3/store/uploads.h"
 #include "dfs/s3/wire/errors.h"
@@ -45,9 +46,18 @@ Status UploadSweeper::SweepRoot(const std::stop_token& stop) const {
   }
 }
 
+// Reading the NameNode's clock takes a write, which a young upload does not need.
+Result<bool> UploadSweeper::IsExpired(int64_t changed_ms) const {
+  const int64_t local_ms = Clock::System().WallMillis();
+  if (changed_ms >= local_ms - expiry_.count()) return false;
+  TUSK_ASSIGN(const bool has_root, files_->Exists(paths_.root()));
+  TUSK_ASSIGN(const int64_t now_ms, ExpiryTime(*files_, has_root ? paths_.root() : "/", local_ms));
+  return changed_ms < now_ms - expiry_.count();
+}
+
 void UploadSweeper::SweepBucket(const std::string& name, const std::string& path) const {
   const Result<size_t> removed =
-      RemoveExpiredUploads(Bucket(*files_, name, path), Clock::System().WallMillis() - expiry_.count());
+      RemoveExpiredUploads(Bucket(*files_, *files_, name, path), [this](int64_t changed_ms) { return IsExpired(changed_ms); });
   if (removed.ok() && *removed > 0) LOG(INFO) << "removed " << *removed << " expired or ended uploads of the bucket " << name;
   if (!removed.ok() && ErrorCodeOf(removed.status()).http_status != 404)
     LOG(WARNING) << "cannot remove the expired uploads of the bucket " << name << ": " << removed.status();

@@ -1,5 +1,7 @@
 // Removes expired multipart uploads from all buckets, from time to time. Several gateways may do so at once.
 //
+// An upload has expired only if it has by the clocks of both this machine and the NameNode.
+//
 // Thread: its own, which the destructor ends after the current bucket.
 #pragma once
 
@@ -21,6 +23,7 @@ class UploadSweeper {
   void Run(const std::stop_token& stop) const;
   Status SweepRoot(const std::stop_token& stop) const;
   void SweepBucket(const std::string& name, const std::string& path) const;
+  Result<bool> IsExpired(int64_t changed_ms) const;
 
   const std::shared_ptr<FileSystem> files_;
   const BucketPaths paths_;

@@ -100,12 +100,12 @@ Status DeleteBucket(const Call& call) {
   if (!keys.objects.empty()) return not_empty;
   TUSK_ASSIGN(const FileStatus directory, bucket.Stat());
   if (directory.children > 0 && directory.owner == call.caller.user) {
-    TUSK_ASSIGN(const Bucket managed, WithRightsOverUploads(bucket, call.caller.user, call.own_files));
-    const Uploads uploads(managed, call.own_files);
+    TUSK_ASSIGN(const Bucket managed, WithRightsOverUploads(bucket, call.caller.user));
+    const Uploads uploads(managed);
     std::vector<Upload> begun;
     TUSK_TRY(uploads.ForEach([&](Upload upload) { begun.push_back(std::move(upload)); }));
     for (const Upload& upload : begun) TUSK_TRY(uploads.Abort(upload));
-    TUSK_TRY(RemoveExpiredUploads(Bucket(call.own_files, bucket.name(), bucket.path()), 0));
+    TUSK_TRY(RemoveExpiredUploads(bucket.WithGatewayRights(), [](int64_t) -> Result<bool> { return false; }));
     TUSK_ASSIGN(const VersionedListing rest, bucket.Look(bucket.path(), {.limit = UINT32_MAX}));
     for (const VersionedFile& child : rest.children) TUSK_TRY(bucket.RemoveImpliedTree(child.status.path, true));
   }

@@ -18,7 +18,15 @@ std::string_view AsText(std::span<const std::byte> bytes) { return {reinterpret_
 
 Result<Bucket> Call::OpenBucket(const std::string& name) const {
   TUSK_ASSIGN(std::string path, paths.PathOf(name));
-  return Bucket(files, name, std::move(path));
+  return Bucket(files, own_files, name, std::move(path));
+}
+
+Status Call::CheckExpectedOwner(const std::string& bucket_name, const std::string& header) const {
+  if (!request.headers.contains(header)) return OkStatus();
+  TUSK_ASSIGN(const Bucket bucket, OpenBucket(bucket_name));
+  TUSK_ASSIGN(const FileStatus directory, bucket.Stat());
+  if (directory.owner == request.Header(header)) return OkStatus();
+  return Refuse(Error::kAccessDenied, "the bucket " + bucket_name + " does not belong to the user that " + header + " names");
 }
 
 // It reads once even without a body, because some clients wait for "100 Continue" all the same.

@@ -9,6 +9,7 @@
 #include <string>
 
 #include "common/http/http_server.h"
+#include "dfs/s3/calls/keep_alive.h"
 #include "dfs/s3/store/bucket.h"
 #include "dfs/s3/store/names.h"
 #include "dfs/s3/wire/payload.h"
@@ -21,6 +22,8 @@ inline constexpr size_t kPieceBytes = 512 << 10;
 
 struct Call {
   http::Exchange& exchange;
+  // A call that may take long starts this, and then answers through it.
+  KeepAlive& keep_alive;
   const S3Request& request;
   const Caller& caller;
   const BucketPaths& paths;
@@ -29,6 +32,8 @@ struct Call {
 
   Result<Bucket> OpenBucket(const std::string& name) const;
   Result<Bucket> OpenBucket() const { return OpenBucket(request.bucket); }
+  // Fails if the request has this header, and the bucket belongs to another user than it names.
+  Status CheckExpectedOwner(const std::string& bucket_name, const std::string& header) const;
   // Passes the payload to `take`, and checks it at the end.
   Result<ContentSums> ReadPayload(Payload payload, const TakeBytes& take) const;
   Result<std::string> ReadDocument(const PayloadOptions& options = {}) const;
@@ -50,6 +55,8 @@ class KeyEncoding {
   bool is_url_ = false;
 };
 
+// attribute_calls.cc
+Status GetObjectAttributes(const Call& call);
 // bucket_calls.cc
 Status ListBuckets(const Call& call);
 Status CreateBucket(const Call& call);

@@ -16,7 +16,7 @@ constexpr uint64_t kMaxListedUploads = 1000;
 
 Result<Bucket> OpenBucketForUploads(const Call& call) {
   TUSK_ASSIGN(const Bucket bucket, call.OpenBucket());
-  return WithRightsOverUploads(bucket, call.caller.user, call.own_files);
+  return WithRightsOverUploads(bucket, call.caller.user);
 }
 
 void AddUploadElements(const Upload& upload, XmlWriter* xml) {
@@ -52,8 +52,7 @@ Result<UploadPage> ReadUploadPage(const Uploads& uploads, const ListQuery& query
 Status CreateMultipartUpload(const Call& call) {
   TUSK_ASSIGN(const Bucket bucket, call.OpenBucket());
   TUSK_ASSIGN(const Record record, RecordOfNewUpload(call.request));
-  TUSK_ASSIGN(const std::string id,
-              Uploads(bucket, call.own_files).Create(call.caller.user, record, Clock::System().WallMillis()));
+  TUSK_ASSIGN(const std::string id, Uploads(bucket).Create(call.caller.user, record, Clock::System().WallMillis()));
   http::Response response = XmlWriter("InitiateMultipartUploadResult")
                                 .Text("Bucket", bucket.name())
                                 .Text("Key", record.key)
@@ -74,7 +73,7 @@ Status ListMultipartUploads(const Call& call) {
   const ListQuery query{std::string(request.Parameter("prefix")), std::string(request.Parameter("delimiter")),
                         std::string(request.Parameter("key-marker")), limit};
   const std::string after_id(request.Parameter("upload-id-marker"));
-  TUSK_ASSIGN(UploadPage page, ReadUploadPage(Uploads(bucket, call.own_files), query, after_id));
+  TUSK_ASSIGN(UploadPage page, ReadUploadPage(Uploads(bucket), query, after_id));
   const bool has_more = page.size() > limit;
   if (has_more) page.erase(std::prev(page.end()));
   XmlWriter xml("ListMultipartUploadsResult");
@@ -101,7 +100,7 @@ Status ListParts(const Call& call) {
   TUSK_ASSIGN(const uint64_t after,
               request.Parameter("part-number-marker").empty() ? 0 : LimitedParameter(request, "part-number-marker", kMaxParts));
   TUSK_ASSIGN(const Bucket bucket, OpenBucketForUploads(call));
-  const Uploads uploads(bucket, call.own_files);
+  const Uploads uploads(bucket);
   TUSK_ASSIGN(const Upload upload, uploads.Find(request));
   TUSK_ASSIGN(const StoredParts parts, uploads.PartsOf(upload));
   XmlWriter xml("ListPartsResult");
@@ -126,19 +125,20 @@ Status CompleteMultipartUpload(const Call& call) {
   TUSK_ASSIGN(const Bucket bucket, call.OpenBucket());
   TUSK_ASSIGN(const std::string document, call.ReadDocument({.has_own_checksum = false}));
   TUSK_ASSIGN(const std::vector<ListedPart> parts, ParsePartList(document));
-  TUSK_ASSIGN(const Record object, Uploads(bucket, call.own_files).Complete(call.request, parts));
+  call.keep_alive.Start();
+  TUSK_ASSIGN(const Record object, Uploads(bucket).Complete(call.request, parts));
   const std::string scheme = call.exchange.request().is_encrypted ? "https://" : "http://";
   XmlWriter xml("CompleteMultipartUploadResult");
   xml.Text("Location", scheme + std::string(call.request.Header("host")) + http::PercentEncode(call.request.path, "/"));
   xml.Text("Bucket", bucket.name()).Text("Key", call.request.key).Text("ETag", QuotedEtag(object.etag));
   AddChecksumElement(object, &xml);
   if (object.algorithm != nullptr) xml.Text("ChecksumType", ChecksumTypeOf(object));
-  return call.exchange.Answer(xml.Finish());
+  return call.keep_alive.Answer(xml.Finish());
 }
 
 Status AbortMultipartUpload(const Call& call) {
   TUSK_ASSIGN(const Bucket bucket, OpenBucketForUploads(call));
-  const Uploads uploads(bucket, call.own_files);
+  const Uploads uploads(bucket);
   TUSK_ASSIGN(const Upload upload, uploads.Find(call.request));
   TUSK_TRY(uploads.Abort(upload));
   return call.exchange.Answer({.status = 204});

@@ -10,7 +10,7 @@
 namespace tusk::dfs::s3gateway {
 namespace {
 
-// This is S3's limit. A longer copy would outlast the patience of clients.
+// This is S3's limit.
 constexpr uint64_t kMaxCopyBytes = uint64_t{5} << 30;
 
 // Returns the algorithm that the request names, or else `otherwise`.
@@ -53,6 +53,7 @@ Result<StoredObject> OpenCopySource(const Call& call) {
   const size_t slash = source.find('/');
   if (slash == std::string::npos) return Refuse(Error::kInvalidArgument, "x-amz-copy-source must be BUCKET/KEY, percent-encoded");
   TUSK_ASSIGN(const Bucket bucket, call.OpenBucket(source.substr(0, slash)));
+  TUSK_TRY(call.CheckExpectedOwner(bucket.name(), "x-amz-source-expected-bucket-owner"));
   TUSK_ASSIGN(StoredObject object, bucket.Find(source.substr(slash + 1), 0));
   if (JudgeRead(call.request, "x-amz-copy-source-", object.validators()) != Verdict::kProceed) return FailedPreconditions();
   return object;
@@ -75,7 +76,7 @@ Status AnswerCopy(const Call& call, std::string_view root, const Record& record)
   XmlWriter xml(root);
   xml.Text("LastModified", XmlTime(net::SecondsNow())).Text("ETag", QuotedEtag(record.etag));
   AddChecksumElement(record, &xml);
-  return call.exchange.Answer(xml.Finish());
+  return call.keep_alive.Answer(xml.Finish());
 }
 
 }  // namespace
@@ -104,6 +105,7 @@ Status CopyObject(const Call& call) {
   TUSK_ASSIGN(const Fields headers, has_new_headers ? StoredHeadersOf(request) : source.record.headers);
   TUSK_ASSIGN(const ChecksumNames* const algorithm, NamedAlgorithm(request, source.record.algorithm));
   TUSK_ASSIGN(const Content content, ContentOfCopy(source, {0, source.length()}, headers, algorithm));
+  call.keep_alive.Start();
   TUSK_ASSIGN(const Record record, bucket.Put(request.key, condition, content));
   return AnswerCopy(call, "CopyObjectResult", record);
 }
@@ -111,7 +113,7 @@ Status CopyObject(const Call& call) {
 Status UploadPart(const Call& call) {
   TUSK_ASSIGN(const uint64_t number, PartNumberOf(call.request));
   TUSK_ASSIGN(const Bucket bucket, call.OpenBucket());
-  const Uploads uploads(bucket, call.own_files);
+  const Uploads uploads(bucket);
   TUSK_ASSIGN(const Upload upload, uploads.Find(call.request));
   TUSK_ASSIGN(const Content content, ContentOfRequest(call, {}, upload.record.algorithm));
   TUSK_ASSIGN(const Record part, uploads.PutPart(upload, number, content.produce));
@@ -121,20 +123,22 @@ Status UploadPart(const Call& call) {
 Status UploadPartCopy(const Call& call) {
   TUSK_ASSIGN(const uint64_t number, PartNumberOf(call.request));
   TUSK_ASSIGN(const Bucket bucket, call.OpenBucket());
-  const Uploads uploads(bucket, call.own_files);
+  const Uploads uploads(bucket);
   TUSK_ASSIGN(const Upload upload, uploads.Find(call.request));
   TUSK_ASSIGN(const StoredObject source, OpenCopySource(call));
   const std::string_view wanted = call.request.Header("x-amz-copy-source-range");
   const ByteRange whole{0, source.length()};
   TUSK_ASSIGN(const ByteRange range, wanted.empty() ? whole : ParseCopyRange(wanted, source.length()));
   TUSK_ASSIGN(const Content content, ContentOfCopy(source, range, {}, upload.record.algorithm));
+  call.keep_alive.Start();
   TUSK_ASSIGN(const Record part, uploads.PutPart(upload, number, content.produce));
   return AnswerCopy(call, "CopyPartResult", part);
 }
 
 Status DeleteObject(const Call& call) {
   TUSK_ASSIGN(const Bucket bucket, call.OpenBucket());
-  TUSK_TRY(bucket.Delete(call.request.key));
+  TUSK_ASSIGN(const WriteCondition condition, WriteConditionOf(call.request));
+  TUSK_TRY(bucket.Delete(call.request.key, condition));
   return call.exchange.Answer({.status = 204});
 }
 
@@ -143,9 +147,11 @@ Status DeleteObjects(const Call& call) {
   TUSK_TRY(bucket.Stat());
   TUSK_ASSIGN(const std::string document, call.ReadDocument());
   TUSK_ASSIGN(const DeleteList list, ParseDeleteList(document));
+  call.keep_alive.Start();
   XmlWriter xml("DeleteResult");
   for (const DeleteList::Object& object : list.objects) {
-    const Status deleted = object.version.empty() || object.version == "null" ? bucket.Delete(object.key) : NoSuchVersion();
+    const bool is_only_version = object.version.empty() || object.version == "null";
+    const Status deleted = is_only_version ? bucket.Delete(object.key, {.etags = object.etag}) : NoSuchVersion();
     // Each further key would wait as long for the NameNode, and the call may be repeated.
     if (!deleted.ok() && ErrorCodeOf(deleted).http_status == 503) return deleted;
     if (deleted.ok() && list.is_quiet) continue;
@@ -153,7 +159,7 @@ Status DeleteObjects(const Call& call) {
     if (!deleted.ok()) xml.Text("Code", ErrorCodeOf(deleted).name).Text("Message", deleted.message());
     xml.End();
   }
-  return call.exchange.Answer(xml.Finish());
+  return call.keep_alive.Answer(xml.Finish());
 }
 
 }  // namespace tusk::dfs::s3gateway

@@ -7,8 +7,10 @@
 #include "common/base/random.h"
 #include "common/base/try.h"
 #include "dfs/client/atomic_file.h"
+#include "dfs/client/conditional_delete.h"
 #include "dfs/client/directory_attributes.h"
 #include "dfs/protocol/path.h"
+#include "dfs/s3/store/directory_settings.h"
 #include "dfs/s3/store/names.h"
 #include "dfs/s3/wire/errors.h"
 
@@ -32,6 +34,16 @@ Status KeyInTheWay(const std::string& key, const FileStatus& other) {
   const std::string kind = other.is_directory ? "directory" : other.symlink.empty() ? "file" : "symlink";
   return Refuse(Error::kInvalidRequest, "cannot write " + key + ", because " + other.path + " is a " + kind +
                                             "; a bucket is a tree of files, so it cannot have both the keys a and a/b");
+}
+
+Status BeingWritten(const std::string& path) {
+  return Refuse(Error::kOperationAborted, "another client is writing " + path + "; wait until it has ended");
+}
+
+// As in S3, only a reader of the object may compare its ETag.
+Status CheckMayCompare(const WriteCondition& condition, const VersionedFile& object) {
+  if (object.is_readable || condition.etags.value_or("*") == "*") return OkStatus();
+  return Refuse(Error::kAccessDenied, "you may not read " + object.status.path + ", so you cannot compare its ETag");
 }
 
 Status RemoveEmptyDirectory(FileSystem& files, const VersionedFile& directory) {
@@ -189,8 +201,7 @@ Result<Destination> Bucket::Locate(const std::string& key) const {
     if (is_removed) return FailedCondition(path);
   }
   if (reached.is_directory != needs_directory || !reached.symlink.empty()) return KeyInTheWay(key, reached);
-  if (reached.under_construction)
-    return Refuse(Error::kOperationAborted, "another client is writing " + path + "; wait until it has ended");
+  if (reached.under_construction) return BeingWritten(path);
   if (Record record = RecordOf(place.reached); place.exists() && IsObject(place.reached, record))
     place.etag = std::move(record.etag);
   return place;
@@ -226,7 +237,7 @@ Result<Record> Bucket::Put(const std::string& key, const WriteCondition& conditi
 
 Result<Record> Bucket::PutDirectory(const std::string& key, const WriteCondition& condition,
                                     const ProduceContent& produce) const {
-  TUSK_ASSIGN(const Record record, produce([](std::string_view bytes) {
+  TUSK_ASSIGN(Record record, produce([](std::string_view bytes) {
                 return bytes.empty() ? OkStatus()
                                      : Refuse(Error::kInvalidArgument,
                                               "a key that ends with a slash is a directory, and can have no content");
@@ -237,6 +248,8 @@ Result<Record> Bucket::PutDirectory(const std::string& key, const WriteCondition
     AtomicChange change{.conditions = {place.exists() ? HasSameRecord(place.reached) : place.Unchanged()}};
     place.ImplyParents(&change);
     if (!place.exists()) change.directories.push_back(place.path);
+    // The new record has the present version, so it must say by itself that the directory was made or changed by somebody.
+    record.is_kept = place.exists() && (place.reached.xattr.empty() || RecordOf(place.reached).is_kept);
     change.attributes.push_back(WriteRecord(place.path, record));
     return ChangeAtomically(files_, change).status();
   };
@@ -244,25 +257,41 @@ Result<Record> Bucket::PutDirectory(const std::string& key, const WriteCondition
   return record;
 }
 
-// A directory that still has children goes with the last of them.
-Status Bucket::DeleteDirectory(const VersionedFile& directory) const {
-  if (directory.status.children == 0) return RemoveEmptyDirectory(files_, directory);
-  const AtomicChange change{.conditions = {HasSameRecord(directory)},
-                            .attributes = {WriteRecord(directory.status.path, {.is_implied = true})}};
+// A directory that still has children goes with the last of them. One without a record is itself the object, and no marker.
+Status Bucket::DeleteDirectory(const VersionedFile& directory, const Record& record) const {
+  const std::string& path = directory.status.path;
+  if (directory.xattr.empty()) return RemoveEmptyDirectory(files_, directory);
+  TUSK_ASSIGN(const bool stays, record.is_kept ? true : HasUnversionedSettings(files_, own_files_, path));
+  if (!stays && directory.status.children == 0) return RemoveEmptyDirectory(files_, directory);
+  AtomicChange change{.conditions = {HasSameRecord(directory)},
+                      .attributes = {WriteRecord(path, {.is_implied = !stays, .is_kept = stays})}};
+  change.conditions[0].version = directory.version;
   return ChangeAtomically(files_, change).status();
 }
 
-Status Bucket::Delete(const std::string& key) const {
+Status Bucket::DeleteFile(const VersionedFile& file, const WriteCondition& condition) const {
+  const FileStatus& status = file.status;
+  if (!condition.is_set()) return files_.Delete(status.path, false, Trash::kUse).status();
+  if (status.under_construction) return BeingWritten(status.path);
+  return DeleteIf(files_, status.path, {{.path = status.path, .inode = status.inode, .version = file.version}});
+}
+
+Status Bucket::Delete(const std::string& key, const WriteCondition& condition) const {
   const Result<std::string> path = PathOfKey(path_, key);
-  if (!path.ok()) return Stat().status();
+  if (!path.ok()) {
+    TUSK_TRY(Stat());
+    return condition.Check(std::nullopt);
+  }
   bool was_object = false;
   const auto remove = [&]() -> Status {
     TUSK_ASSIGN(const VersionedListing found, Look(*path));
     const FileStatus& status = found.reached.status;
-    if (status.path != *path || status.is_directory != key.ends_with('/') || !status.symlink.empty()) return OkStatus();
-    was_object = IsObject(found.reached, RecordOf(found.reached));
-    if (!was_object) return OkStatus();
-    return status.is_directory ? DeleteDirectory(found.reached) : files_.Delete(*path, false, Trash::kUse).status();
+    const Record record = RecordOf(found.reached);
+    was_object = status.path == *path && status.is_directory == key.ends_with('/') && IsObject(found.reached, record);
+    if (!was_object) return condition.Check(std::nullopt);
+    TUSK_TRY(CheckMayCompare(condition, found.reached));
+    TUSK_TRY(condition.Check(record.etag));
+    return status.is_directory ? DeleteDirectory(found.reached, record) : DeleteFile(found.reached, condition);
   };
   TUSK_TRY(RepeatAfterRaces(remove));
   const std::optional<std::string> emptied = RemoveImpliedDirectories(std::string(PathParent(*path)));
@@ -279,14 +308,15 @@ Result<bool> Bucket::RemoveImpliedTree(const std::string& path, bool includes_ke
     TUSK_ASSIGN(const VersionedListing found, Look(path, {.limit = kFewChildren}));
     if (found.reached.status.path != path) return true;
     const Record record = RecordOf(found.reached);
-    if (!found.reached.status.is_directory || !(includes_kept ? record.is_only_prefix() : record.is_implied)) return false;
+    const bool may_go = includes_kept ? record.is_only_prefix() : record.is_implied;
+    if (!found.reached.status.is_directory || !may_go) return false;
     for (const VersionedFile& child : found.children) {
       TUSK_ASSIGN(const bool is_removed, child.status.is_directory ? RemoveImpliedTree(child.status.path, includes_kept) : false);
       if (!is_removed) return false;
     }
     if (!found.children.empty()) continue;
-    TUSK_ASSIGN(const std::vector<std::string> attributes, files_.ListXattrs(path));
-    if (attributes.size() > 1 && !includes_kept) return false;
+    TUSK_ASSIGN(const bool stays, includes_kept ? false : HasUnversionedSettings(files_, own_files_, path));
+    if (stays) return false;
     TUSK_TRY(RemoveEmptyDirectory(files_, found.reached));
     return true;
   }

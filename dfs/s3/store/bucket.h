@@ -59,7 +59,11 @@ struct Children {
 
 class Bucket {
  public:
-  Bucket(FileSystem& files, std::string name, std::string path) : files_(files), name_(std::move(name)), path_(std::move(path)) {}
+  // `files` has the user's rights, and `own_files` the gateway's.
+  Bucket(FileSystem& files, FileSystem& own_files, std::string name, std::string path)
+      : files_(files), own_files_(own_files), name_(std::move(name)), path_(std::move(path)) {}
+
+  Bucket WithGatewayRights() const { return {own_files_, own_files_, name_, path_}; }
 
   FileSystem& files() const { return files_; }
   const std::string& name() const { return name_; }
@@ -76,8 +80,8 @@ class Bucket {
 
   // The object gets the group, mode and ACL that the old one has when it is replaced.
   Result<Record> Put(const std::string& key, const WriteCondition& condition, const Content& content) const;
-  // It is no error if there is no such object.
-  Status Delete(const std::string& key) const;
+  // Without a condition, it is no error if there is no such object.
+  Status Delete(const std::string& key, const WriteCondition& condition) const;
   // Returns false unless the directory and all below it were implied, had no files, and are now removed.
   Result<bool> RemoveImpliedTree(const std::string& path, bool includes_kept = false) const;
 
@@ -85,13 +89,14 @@ class Bucket {
   Result<VersionedListing> Ask(const VersionQuery& query) const;
   Status LearnLength(VersionedFile* file) const;
   Result<Record> PutDirectory(const std::string& key, const WriteCondition& condition, const ProduceContent& produce) const;
-  Status DeleteDirectory(const VersionedFile& directory) const;
+  Status DeleteDirectory(const VersionedFile& directory, const Record& record) const;
+  Status DeleteFile(const VersionedFile& file, const WriteCondition& condition) const;
   // Removes the implied directories at and above the path that are empty. Returns the first one that stays although it is empty.
   std::optional<std::string> RemoveImpliedDirectories(std::string path) const;
   // As in S3, a prefix ends with its last key. Directories of other clients are not removed, but no longer listed by themselves.
   Status KeepDirectories(std::string path) const;
 
-  FileSystem& files_;
+  FileSystem &files_, &own_files_;
   const std::string name_, path_;
 };
 

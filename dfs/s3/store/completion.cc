@@ -9,6 +9,8 @@ namespace tusk::dfs::s3gateway {
 namespace {
 
 constexpr uint64_t kMinPartBytes = 5 << 20;
+// This leaves room for the attribute's name and the version.
+constexpr size_t kMaxRecordBytes = kMaxXattrBytes - 512;
 
 Status InvalidPart(uint64_t number, const std::string& why) {
   return Refuse(Error::kInvalidPart, "part " + std::to_string(number) + " " + why + "; upload it again");
@@ -25,17 +27,19 @@ Status CheckListedPart(const ListedPart& listed, const Record& stored, const Rec
   return OkStatus();
 }
 
-Result<std::string> ChecksumOfParts(const Record& upload, const std::vector<std::string>& checksums,
-                                    const std::vector<uint64_t>& sizes) {
-  const Algorithm algorithm = upload.algorithm->algorithm;
-  Digest composite(algorithm);
-  std::string whole;
+Status AddChecksumsOfParts(const std::vector<std::string>& checksums, const std::vector<uint64_t>& sizes, Record* object) {
+  const Algorithm algorithm = object->algorithm->algorithm;
+  std::string digests, whole;
   for (size_t i = 0; i < checksums.size(); ++i) {
-    TUSK_ASSIGN(const std::string digest, DecodeChecksum(*upload.algorithm, checksums[i]));
-    composite.Add(digest);
-    if (!upload.is_composite) whole = CombineCrcs(algorithm, whole, digest, sizes[i]);
+    TUSK_ASSIGN(const std::string digest, DecodeChecksum(*object->algorithm, checksums[i]));
+    digests += digest;
+    if (!object->is_composite) whole = CombineCrcs(algorithm, whole, digest, sizes[i]);
   }
-  return upload.is_composite ? text::ToBase64(composite.Finish()) + "-" + std::to_string(sizes.size()) : text::ToBase64(whole);
+  object->checksum = object->is_composite ? text::ToBase64(Digest::Of(algorithm, digests)) + "-" + std::to_string(sizes.size())
+                                          : text::ToBase64(whole);
+  object->part_checksums = text::ToBase64(digests);
+  if (EncodeRecord(*object).size() > kMaxRecordBytes) object->part_checksums.clear();
+  return OkStatus();
 }
 
 Status CheckStatedObject(const S3Request& request, const Record& object, uint64_t length) {
@@ -106,7 +110,7 @@ Result<Record> RecordOfCompletion(const S3Request& request, const Record& upload
   if (upload.algorithm != nullptr) {
     if (!upload.is_composite && !upload.algorithm->is_crc())
       return Refuse(Error::kNoSuchUpload, "the upload's record is damaged");
-    TUSK_ASSIGN(object.checksum, ChecksumOfParts(upload, checksums, sizes));
+    TUSK_TRY(AddChecksumsOfParts(checksums, sizes, &object));
   }
   TUSK_TRY(CheckStatedObject(request, object, length));
   return object;

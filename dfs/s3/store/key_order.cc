@@ -13,6 +13,8 @@ namespace tusk::dfs::s3gateway {
 namespace {
 
 constexpr std::string_view kAfterStoredColon = "\uF03B";
+// This is the longest name, with the slash of a directory.
+constexpr size_t kMaxEntryBytes = kMaxNameBytes + 1;
 
 Result<KeyedFile> WithKey(VersionedFile file) {
   const std::string_view name = PathName(file.status.path);
@@ -30,7 +32,9 @@ Status AddEarlierDirectories(const ReadNames& read, const std::string& first, si
     if (static_cast<unsigned char>(first[length]) > '/') continue;
     const std::string name = StoredName(first.substr(0, length));
     TUSK_ASSIGN(VersionedListing found, read(name, name, 1));
-    if (found.children.empty() || PathName(found.children[0].status.path) != name) continue;
+    // If no name begins like this, none begins with more of `first`.
+    if (found.children.empty()) break;
+    if (PathName(found.children[0].status.path) != name) continue;
     TUSK_ASSIGN(entries->emplace_back(), WithKey(std::move(found.children[0])));
   }
   return OkStatus();
@@ -56,7 +60,8 @@ Result<std::string> EndOfPartialPage(const ReadNames& read, const std::string& f
 
 // A page stays among the names that begin like `first` up to its last colon, which is its scope.
 Result<KeyPage> ReadKeyPage(const ReadNames& read, const std::string& prefix, std::string first, uint32_t limit) {
-  first = std::max(first, prefix);
+  // No entry can tell the shortened text from the whole, and each colon in it may cost a request.
+  first = std::max(first, prefix).substr(0, kMaxEntryBytes + 1);
   KeyPage page;
   if (!first.starts_with(prefix)) return page;
   const size_t scope = std::max(prefix.size(), first.rfind(':') + 1);

@@ -45,6 +45,7 @@ void SetRecordField(std::string_view name, std::string_view value, bool is_curre
   if (name == "checksum") record->checksum = value;
   if (name == "upload") record->upload = value;
   if (name == "parts") record->parts = value;
+  if (name == "part_checksums") record->part_checksums = value;
   if (name == "key") record->key = http::PercentDecode(value, false).value_or("");
   if (name == "implied") record->is_implied = true;
   if (name == "kept") record->is_kept = true;
@@ -91,6 +92,7 @@ std::string EncodeRecord(const Record& record) {
       {"checksum", record.checksum},
       {"upload", record.upload},
       {"parts", record.parts},
+      {"part_checksums", record.part_checksums},
       {"key", http::PercentEncode(record.key, "/")},
       {"implied", record.is_implied ? "1" : ""},
       {"kept", record.is_kept ? "1" : ""}};
@@ -114,21 +116,32 @@ Record RecordOf(const VersionedFile& file) {
     for (size_t i = 1; i + 1 < lines.size(); ++i) {
       const size_t space = lines[i].find(' ');
       if (space == std::string_view::npos) continue;
-      const std::string_view name = lines[i].substr(0, space);
-      // Somebody who changes the permissions or the quota of an implied directory wants to keep it.
-      SetRecordField(name == "implied" && !is_unchanged ? "kept" : name, lines[i].substr(space + 1),
-                     is_unchanged || status.is_directory, &record);
+      SetRecordField(lines[i].substr(0, space), lines[i].substr(space + 1), is_unchanged || status.is_directory, &record);
+    }
+    // Somebody who changes the permissions or the quota of a directory wants to keep it.
+    if (status.is_directory && !is_unchanged) {
+      record.is_implied = false;
+      record.is_kept = true;
     }
   }
   if (record.etag.empty() && !status.is_directory) {
     const std::string identity = std::to_string(status.inode.value()) + " " + std::to_string(status.length) + " " + file.version;
-    record.etag = text::ToHex(Digest::Of(Algorithm::kMd5, identity)) + "-0";
+    record.etag = text::ToHex(Digest::Of(Algorithm::kMd5, identity)) + "-1";
   }
   if (record.etag.empty() && status.children == 0 && !record.is_only_prefix()) record.etag = kEtagOfNothing;
   return record;
 }
 
 bool IsObject(const VersionedFile& file, const Record& record) { return file.status.symlink.empty() && !record.etag.empty(); }
+
+std::vector<std::string> PartChecksumsOf(const Record& record) {
+  std::vector<std::string> checksums;
+  if (record.algorithm == nullptr) return checksums;
+  const std::string digests = text::FromBase64(record.part_checksums).value_or("");
+  const size_t bytes = record.algorithm->bytes;
+  for (size_t at = 0; at + bytes <= digests.size(); at += bytes) checksums.push_back(text::ToBase64(digests.substr(at, bytes)));
+  return checksums;
+}
 
 std::string EncodePartSizes(const std::vector<uint64_t>& sizes) {
   std::string runs;

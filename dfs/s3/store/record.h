@@ -13,12 +13,13 @@
 
 #include "dfs/client/versioned_listing.h"
 #include "dfs/protocol/atomic_change.h"
+#include "dfs/protocol/object_record.h"
 #include "dfs/s3/wire/conditions.h"
 #include "dfs/s3/wire/payload.h"
 
 namespace tusk::dfs::s3gateway {
 
-inline constexpr std::string_view kRecordXattr = "user.tusk.s3";
+inline constexpr std::string_view kRecordXattr = kObjectRecordXattr;
 
 struct Record {
   // The headers that a put stores and a get returns: Content-Type and its like, and x-amz-meta-*.
@@ -32,14 +33,16 @@ struct Record {
   std::string checksum{};
   // The upload that has made the object, and the sizes of its parts, such as "8388608*12 100*1". They are left out if too long.
   std::string upload{}, parts{};
+  // The digests of the parts' checksums, one after the other, in base64. They are left out if too long.
+  std::string part_checksums{};
   // The key for which an upload in progress is.
   std::string key{};
   // The directory was made only because an object lies in it, and nobody has changed it.
   bool is_implied = false;
-  // The directory is no object, even if it is empty, but it is not removed either.
+  // Somebody has made or changed the directory, so it is not removed. It is an object only if it has an ETag.
   bool is_kept = false;
 
-  bool is_only_prefix() const { return is_implied || is_kept; }
+  bool is_only_prefix() const { return is_implied || (is_kept && etag.empty()); }
 };
 
 // Returns the headers of a request that an object keeps. MetadataTooLarge, InvalidArgument.
@@ -49,12 +52,15 @@ std::string_view ChecksumTypeOf(const Record& record);
 
 std::string EncodeRecord(const Record& record);
 AttributeChange WriteRecord(const std::string& path, const Record& record);
-// A file without a valid ETag gets one that follows from its identity and version. It ends with -0, so that nobody takes it for an MD5.
+// A file without a valid ETag gets one that follows from its identity and version. It ends with -1, as that of an
+// upload with one part does, so that nobody takes it for an MD5.
 Record RecordOf(const VersionedFile& file);
 
 // A directory is an object of no bytes if its key was put, or if it is empty and neither implied nor kept.
 bool IsObject(const VersionedFile& file, const Record& record);
 
+// Returns the checksums of the object's parts in base64, or none if the record lacks them.
+std::vector<std::string> PartChecksumsOf(const Record& record);
 std::string EncodePartSizes(const std::vector<uint64_t>& sizes);
 struct PartOfObject {
   // This is missing if the object has fewer parts.

@@ -87,9 +87,8 @@ void RemoveEndedUploadOrLog(const Bucket& own, const std::string& path) {
   if (!removed.ok()) LOG(WARNING) << "cannot remove " << path << " now: " << removed;
 }
 
-Status EndUpload(FileSystem& files, const VersionedFile& directory) {
-  return ChangeAtomically(files, {.conditions = {HasSameRecord(directory)}, .attributes = {RemoveRecord(directory.status.path)}})
-      .status();
+Status EndUpload(FileSystem& files, const PathCondition& directory) {
+  return ChangeAtomically(files, {.conditions = {directory}, .attributes = {RemoveRecord(directory.path)}}).status();
 }
 
 }  // namespace
@@ -227,30 +226,35 @@ Result<Record> Uploads::Complete(const S3Request& request, const std::vector<Lis
 }
 
 Status Uploads::Abort(const Upload& upload) const {
-  const Status ended = EndUpload(bucket_.files(), upload.directory);
+  const Status ended = EndUpload(bucket_.files(), HasSameRecord(upload.directory));
   TUSK_TRY(IsFailedCondition(ended) ? NoSuchUpload() : ended);
   RemoveEndedUploadOrLog(own_, upload.directory.status.path);
   return OkStatus();
 }
 
-Result<Bucket> WithRightsOverUploads(const Bucket& bucket, const std::string& user, FileSystem& own_files) {
+Result<Bucket> WithRightsOverUploads(const Bucket& bucket, const std::string& user) {
   TUSK_ASSIGN(const FileStatus directory, bucket.Stat());
   if (directory.owner != user) return bucket;
   // A gateway that is no superuser has made no uploads, and may not be able to enter the bucket.
   TUSK_ASSIGN(const VersionedListing uploads, bucket.Look(UploadsPathOf(bucket)));
   if (uploads.reached.status.path != UploadsPathOf(bucket)) return bucket;
-  return Bucket(own_files, bucket.name(), bucket.path());
+  return bucket.WithGatewayRights();
 }
 
-Result<size_t> RemoveExpiredUploads(const Bucket& own, int64_t changed_before_ms) {
+Result<size_t> RemoveExpiredUploads(const Bucket& own, const HasExpired& has_expired) {
   size_t removed = 0;
-  TUSK_TRY(ForEachChild(own, UploadsPathOf(own), [&](const VersionedFile& upload) {
+  TUSK_TRY(ForEachChild(own, UploadsPathOf(own), [&](const VersionedFile& upload) -> Status {
     const FileStatus& directory = upload.status;
-    const bool is_in_progress = !upload.xattr.empty();
     if (!directory.is_directory || !IsUploadId(PathName(directory.path))) return OkStatus();
-    if (is_in_progress && directory.modified_ms >= changed_before_ms) return OkStatus();
-    const Status ended = is_in_progress ? EndUpload(own.files(), upload) : OkStatus();
-    if (!ended.ok()) return IsFailedCondition(ended) ? OkStatus() : ended;
+    if (!upload.xattr.empty()) {
+      TUSK_ASSIGN(const bool is_expired, has_expired(directory.modified_ms));
+      if (!is_expired) return OkStatus();
+      // A further part may have begun since the listing.
+      PathCondition is_idle = HasSameRecord(upload);
+      is_idle.children = directory.children;
+      const Status ended = EndUpload(own.files(), is_idle);
+      if (!ended.ok()) return IsFailedCondition(ended) ? OkStatus() : ended;
+    }
     RemoveEndedUploadOrLog(own, directory.path);
     ++removed;
     return OkStatus();

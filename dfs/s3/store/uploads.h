@@ -29,8 +29,7 @@ int64_t StartSecondsOf(const Upload& upload);
 
 class Uploads {
  public:
-  // `own_files` has the rights of the gateway.
-  Uploads(const Bucket& bucket, FileSystem& own_files) : bucket_(bucket), own_(own_files, bucket.name(), bucket.path()) {}
+  explicit Uploads(const Bucket& bucket) : bucket_(bucket), own_(bucket.WithGatewayRights()) {}
 
   // Returns the upload's id.
   Result<std::string> Create(const std::string& user, const Record& record, int64_t now_ms) const;
@@ -55,9 +54,11 @@ class Uploads {
 
 // Returns the bucket with the rights with which the user may list and abort uploads: the gateway's if the user owns the bucket, and
 // otherwise the user's own.
-Result<Bucket> WithRightsOverUploads(const Bucket& bucket, const std::string& user, FileSystem& own_files);
+Result<Bucket> WithRightsOverUploads(const Bucket& bucket, const std::string& user);
 
-// Aborts the uploads that have got no part since that time, and removes what ended ones have left. Returns how many it has removed.
-Result<size_t> RemoveExpiredUploads(const Bucket& own, int64_t changed_before_ms);
+// Gets the time at which an upload has got its last part, by the NameNode's clock.
+using HasExpired = std::function<Result<bool>(int64_t changed_ms)>;
+// Aborts the uploads that have expired, and removes what ended ones have left. Returns how many it has removed.
+Result<size_t> RemoveExpiredUploads(const Bucket& own, const HasExpired& has_expired);
 
 }  // namespace tusk::dfs::s3gateway

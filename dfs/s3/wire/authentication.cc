@@ -227,11 +227,6 @@ bool IsSameSignature(std::string_view given, std::string_view expected) {
   return given.size() == expected.size() && CRYPTO_memcmp(given.data(), expected.data(), given.size()) == 0;
 }
 
-std::string ClaimedAccessKey(const S3Request& request) {
-  Result<Claim> claim = ClaimOf(request);
-  return claim.ok() ? std::move(claim->access_key) : std::string();
-}
-
 Result<Caller> Authenticate(S3Request* request, const FindAccount& find_account, int64_t now_s) {
   TUSK_ASSIGN(const Claim claim, ClaimOf(*request));
   TUSK_ASSIGN(const Account account, find_account(claim.access_key));

@@ -40,9 +40,6 @@ struct Caller {
 // Also takes the signature's parameters out of the query, and turns its other x-amz- parameters into headers.
 Result<Caller> Authenticate(S3Request* request, const FindAccount& find_account, int64_t now_s);
 
-// Returns the access key that the request names, without checking anything. It is empty if there is none.
-std::string ClaimedAccessKey(const S3Request& request);
-
 // Takes a time that does not depend on where the texts differ.
 bool IsSameSignature(std::string_view given, std::string_view expected);
 

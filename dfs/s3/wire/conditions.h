@@ -25,6 +25,7 @@ enum class Verdict { kProceed, kNotModified, kFailed };
 // The headers' names begin with `prefix`, which is empty or "x-amz-copy-source-".
 Verdict JudgeRead(const S3Request& request, const std::string& prefix, const Validators& object);
 
+// This is the condition of a put or a delete.
 struct WriteCondition {
   bool must_be_new = false;
   std::optional<std::string> etags{};

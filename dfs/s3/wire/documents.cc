@@ -46,6 +46,8 @@ Result<DeleteList> ParseDeleteList(std::string_view xml) {
       object.key = text;
     } else if (path == "Object/VersionId") {
       object.version = text;
+    } else if (path == "Object/ETag") {
+      object.etag = std::string(text::Trim(text));
     } else if (path == "Quiet") {
       list.is_quiet = text::EqualsIgnoreCase(text::Trim(text), "true");
     } else if (path != "Object") {

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -19,6 +20,8 @@ inline constexpr size_t kMaxDocumentBytes = 4 << 20;
 struct DeleteList {
   struct Object {
     std::string key{}, version{};
+    // The object is deleted only if it has this ETag.
+    std::optional<std::string> etag{};
   };
   std::vector<Object> objects;
   bool is_quiet = false;

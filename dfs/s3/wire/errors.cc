@@ -62,8 +62,7 @@ Error ErrorOfDfs(Code code) {
     case Code::kPermissionDenied: return Error::kAccessDenied;
     case Code::kInvalidArgument: return Error::kInvalidArgument;
     case Code::kNotADirectory:
-    case Code::kIsADirectory:
-    case Code::kResourceExhausted: return Error::kInvalidRequest;
+    case Code::kIsADirectory: return Error::kInvalidRequest;
     case Code::kAlreadyExists:
     case Code::kNotEmpty:
     case Code::kFailedPrecondition:
@@ -74,6 +73,7 @@ Error ErrorOfDfs(Code code) {
     case Code::kNotFound:
     case Code::kAborted:
     case Code::kUnavailable:
+    case Code::kResourceExhausted:
     case Code::kDeadlineExceeded:
     case Code::kNotLeader:
     case Code::kSafeMode: return Error::kServiceUnavailable;

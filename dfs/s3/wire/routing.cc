@@ -31,7 +31,7 @@ constexpr std::string_view kPutHeaders =
     "if-match if-none-match x-amz-meta-* x-amz-acl x-amz-storage-class x-amz-checksum-algorithm";
 constexpr std::string_view kCopyHeaders =
     "if-match if-none-match x-amz-meta-* x-amz-acl x-amz-storage-class x-amz-checksum-algorithm x-amz-copy-source-if-* "
-    "x-amz-metadata-directive x-amz-tagging-directive x-amz-object-annotation-directive";
+    "x-amz-metadata-directive x-amz-tagging-directive x-amz-object-annotation-directive x-amz-source-expected-bucket-owner";
 constexpr std::string_view kListHeaders = "x-amz-optional-object-attributes";
 // These ask for nothing, or for what the gateway does anyway. With x-amz-te, Java's SDK offers to take an MD5 after the body.
 constexpr std::string_view kCommonHeaders =
@@ -71,6 +71,12 @@ constexpr RouteRule kRouteRules[] = {
      kListHeaders},
     {{"ListObjects", kListObjects}, "GET", Level::kBucket, "", "prefix delimiter encoding-type max-keys marker", kListHeaders},
     {{"ListParts", kListParts}, "GET", Level::kObject, "uploadId", "max-parts part-number-marker"},
+    {{"GetObjectAttributes", kGetObjectAttributes},
+     "GET",
+     Level::kObject,
+     "attributes",
+     "versionId",
+     "x-amz-object-attributes x-amz-max-parts x-amz-part-number-marker"},
     {{"GetObjectTagging", kGetObjectTagging}, "GET", Level::kObject, "tagging", "versionId"},
     {{"GetObject", kGetObject}, "GET", Level::kObject, "", kReadParameters, kReadHeaders},
     {{"HeadObject", kGetObject}, "HEAD", Level::kObject, "", kReadParameters, kReadHeaders},
@@ -79,7 +85,7 @@ constexpr RouteRule kRouteRules[] = {
      Level::kObject,
      "x-amz-copy-source",
      "uploadId partNumber",
-     "x-amz-copy-source-if-* x-amz-copy-source-range"},
+     "x-amz-copy-source-if-* x-amz-copy-source-range x-amz-source-expected-bucket-owner"},
     {{"CopyObject", kCopyObject}, "PUT", Level::kObject, "x-amz-copy-source", "", kCopyHeaders},
     {{"UploadPart", kUploadPart},
      "PUT",
@@ -101,7 +107,7 @@ constexpr RouteRule kRouteRules[] = {
      "",
      "if-match if-none-match x-amz-checksum-algorithm x-amz-checksum-type x-amz-mp-object-size"},
     {{"AbortMultipartUpload", kAbortMultipartUpload}, "DELETE", Level::kObject, "uploadId"},
-    {{"DeleteObject", kDeleteObject}, "DELETE", Level::kObject, "", "versionId"},
+    {{"DeleteObject", kDeleteObject}, "DELETE", Level::kObject, "", "versionId", "if-match"},
 };
 
 // These values of headers mean what an ordinary file has.
@@ -131,6 +137,8 @@ bool IsSelected(const RouteRule& rule, const S3Request& request) {
 
 Status CheckRoutedHeader(const RouteRule& rule, const std::string& name, const std::string& value) {
   if (!name.starts_with("x-amz-") && !name.starts_with("if-")) return OkStatus();
+  const bool bucket_exists = rule.level != Level::kService && rule.route.operation != kCreateBucket;
+  if (bucket_exists && name == "x-amz-expected-bucket-owner") return OkStatus();
   const bool is_known = name == rule.selector || IsInList(kCommonHeaders, name) || IsInList(rule.headers, name) ||
                         std::ranges::count(Checksums(), name, &ChecksumNames::header) > 0;
   // An empty list of tags is what an object has anyway.

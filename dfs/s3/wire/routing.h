@@ -22,6 +22,7 @@ enum class Operation {
   kListMultipartUploads,
   kDeleteObjects,
   kGetObject,
+  kGetObjectAttributes,
   kGetObjectTagging,
   kPutObject,
   kCopyObject,

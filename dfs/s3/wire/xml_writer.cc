@@ -9,8 +9,8 @@
 namespace tusk::dfs::s3gateway {
 
 // Clients find an error's elements only without a namespace.
-XmlWriter::XmlWriter(std::string_view root) : xml_("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<"), open_{root} {
-  xml_.append(root).append(root == "Error" ? ">" : " xmlns=\"http://s3.amazonaws.com/doc/2006-03-01/\">");
+XmlWriter::XmlWriter(std::string_view root) : xml_(kXmlDeclaration), open_{root} {
+  xml_.append("<").append(root).append(root == "Error" ? ">" : " xmlns=\"http://s3.amazonaws.com/doc/2006-03-01/\">");
 }
 
 XmlWriter& XmlWriter::Begin(std::string_view name) {

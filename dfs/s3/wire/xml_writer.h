@@ -12,6 +12,8 @@
 
 namespace tusk::dfs::s3gateway {
 
+inline constexpr std::string_view kXmlDeclaration = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n";
+
 // The names of elements must outlive the writer.
 class XmlWriter {
  public:

@@ -161,7 +161,7 @@ def test_head_get_and_listing_agree_on_an_etag_that_follows_the_content(cluster,
     seen = [current()]
     for words in ("-appendToFile", "-", path), ("-truncate", "-w", "3", path), ("-appendToFile", "-", path), ("-put", "-f", "-", path):
         cluster.tusk("dfs", *words, stdin="d")
-        assert current() not in seen
+        assert current() not in seen and current().endswith('-1"')
         seen.append(current())
     assert "ChecksumCRC32" not in s3.head_object(Bucket=bucket, Key="file", ChecksumMode="ENABLED")
     with refused("PreconditionFailed"):
@@ -315,6 +315,108 @@ def test_only_directories_that_a_put_has_implied_go_with_their_last_object(clust
     cluster.tusk("dfs", "-chmod", "700", f"/buckets/{bucket}/private")
     s3.delete_objects(Bucket=bucket, Delete={"Objects": [{"Key": key} for key in list_keys(s3, bucket)]})
     assert (names_in(cluster, bucket), list_keys(s3, bucket)) == (["made", "private"], [])
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize("has_marker", [False, True])
+def test_a_directory_keeps_what_was_set_on_it_when_its_last_object_goes(cluster, s3, bucket, has_marker):
+    settings = {"acl": "dfs -setfacl -m user:bob:r-x {}", "attribute": "dfs -setfattr -n user.a -v 1 {}", "erasure": "ec set {} RS-3-2", "mode": "dfs -chmod 700 {}",
+                "quota": "dfsadmin -setQuota 9 {}", "snapshots": "dfsadmin -allowSnapshot {}", "storage": "storagepolicies -setStoragePolicy -path {} -policy HOT",
+                "trusted": "dfs -setfattr -n trusted.a -v 1 {}"}
+    cluster.tusk("dfs", "-chown", "ann", f"/buckets/{bucket}")
+    ann = s3_client(cluster, "ann")
+    for name in [*settings, "plain"]:
+        ann.put_object(Bucket=bucket, Key=f"{name}/x")
+        if name in settings:
+            cluster.tusk(*settings[name].format(f"/buckets/{bucket}/{name}").split())
+        if has_marker:
+            ann.put_object(Bucket=bucket, Key=f"{name}/")
+            ann.delete_object(Bucket=bucket, Key=f"{name}/")
+        ann.delete_object(Bucket=bucket, Key=f"{name}/x")
+        if has_marker:
+            ann.put_object(Bucket=bucket, Key=f"{name}/")
+            ann.delete_object(Bucket=bucket, Key=f"{name}/")
+    assert (names_in(cluster, bucket), list_keys(s3, bucket)) == (list(settings), [])
+    assert "RS-3-2" in cluster.tusk("ec", "get", f"/buckets/{bucket}/erasure")
+    ann.delete_bucket(Bucket=bucket)
+
+
+@pytest.mark.ci
+def test_a_conditional_delete_needs_the_present_etag_and_uses_the_trash(cluster, s3, bucket):
+    for key, body in ("a/key", b"1"), ("dir/", b""), ("any", b"2"), ("kept", b"3"), ("listed", b"4"):
+        s3.put_object(Bucket=bucket, Key=key, Body=body)
+        with refused("PreconditionFailed"):
+            s3.delete_object(Bucket=bucket, Key=key, IfMatch=etag(b"other"))
+    for key, condition in ("a/key", etag(b"1")), ("dir/", etag(b"")), ("any", "*"):
+        s3.delete_object(Bucket=bucket, Key=key, IfMatch=condition)
+        with refused("NoSuchKey"):
+            s3.delete_object(Bucket=bucket, Key=key, IfMatch=condition)
+    reply = s3.delete_objects(Bucket=bucket, Delete={"Objects": [{"Key": key, "ETag": etag(b"4")} for key in ("kept", "listed", "missing")]})
+    assert [(error["Key"], error["Code"]) for error in reply["Errors"]] == [("kept", "PreconditionFailed"), ("missing", "NoSuchKey")]
+    assert names_in(cluster, bucket) == ["kept"]
+    assert cluster.tusk("dfs", "-cat", f".Trash/Current/buckets/{bucket}/a/key") == "1"
+    cluster.tusk("dfs", "-chmod", "777", f"/buckets/{bucket}")
+    cluster.tusk("dfs", "-chmod", "600", f"/buckets/{bucket}/kept")
+    with refused("AccessDenied"):
+        s3_client(cluster, "bob").delete_object(Bucket=bucket, Key="kept", IfMatch=etag(b"3"))
+    s3_client(cluster, "bob").delete_object(Bucket=bucket, Key="kept", IfMatch="*")
+
+
+@pytest.mark.ci
+def test_a_conditional_delete_and_a_conditional_put_never_both_win(both, bucket):
+    with ThreadPoolExecutor(2) as pool:
+        for number in range(40):
+            place = {"Bucket": bucket, "Key": str(number)}
+            condition = both[0].put_object(**place, Body=b"old")["ETag"]
+            put = pool.submit(both[0].put_object, **place, Body=b"new", IfMatch=condition)
+            time.sleep(number / 4000)
+            delete = pool.submit(both[1].delete_object, **place, IfMatch=condition)
+            assert (put.exception() is None) != (delete.exception() is None)
+            assert (str(number) in list_keys(both[0], bucket)) == (put.exception() is None)
+
+
+@pytest.mark.ci
+def test_a_call_fails_if_the_bucket_has_another_owner_than_expected(cluster, s3, bucket):
+    cluster.tusk("dfs", "-chown", "ann", f"/buckets/{bucket}")
+    place = {"Bucket": bucket, "Key": "key"}
+    s3.put_object(**place, Body=b"old", ExpectedBucketOwner="ann")
+    copy = {"Bucket": bucket, "Key": "copy", "CopySource": place}
+    part = copy | {"UploadId": s3.create_multipart_upload(Bucket=bucket, Key="copy")["UploadId"], "PartNumber": 1}
+    for call in (lambda owner: s3.list_objects_v2(Bucket=bucket, ExpectedBucketOwner=owner), lambda owner: s3.get_object(**place, ExpectedBucketOwner=owner),
+                 lambda owner: s3.copy_object(**copy, ExpectedBucketOwner="ann", ExpectedSourceBucketOwner=owner),
+                 lambda owner: s3.upload_part_copy(**part, ExpectedSourceBucketOwner=owner), lambda owner: s3.delete_object(**place, ExpectedBucketOwner=owner)):
+        with refused("AccessDenied"):
+            call("bob")
+        assert read_object(s3, bucket, "key") == b"old"
+        call("ann")
+    with refused("NoSuchBucket"):
+        s3.list_objects_v2(Bucket="missing", ExpectedBucketOwner="ann")
+
+
+@pytest.mark.ci
+def test_the_attributes_of_an_object_and_of_its_parts(s3, bucket, rng):
+    def attributes(key, names=("ETag", "Checksum", "ObjectParts", "StorageClass", "ObjectSize"), **options):
+        reply = s3.get_object_attributes(Bucket=bucket, Key=key, ObjectAttributes=list(names), **options)
+        assert reply.pop("LastModified") == s3.head_object(Bucket=bucket, Key=key)["LastModified"]
+        return {name: value for name, value in reply.items() if name != "ResponseMetadata"}
+
+    s3.put_object(Bucket=bucket, Key="whole", Body=b"abc")
+    assert attributes("whole") == {"ETag": etag(b"abc")[1:-1], "Checksum": {"ChecksumCRC32": crc32(b"abc"), "ChecksumType": "FULL_OBJECT"},
+                                   "StorageClass": "STANDARD", "ObjectSize": 3}
+    assert attributes("whole", ["ObjectSize"]) == {"ObjectSize": 3}
+    parts = [rng.randbytes(5 * MIB), rng.randbytes(5 * MIB + 1), b"end"]
+    s3.complete_multipart_upload(**upload_parts(s3, bucket, "parts", parts, ChecksumAlgorithm="CRC32"))
+    listed = [{"PartNumber": number, "Size": len(part), "ChecksumCRC32": crc32(part)} for number, part in enumerate(parts, 1)]
+    found = attributes("parts")
+    assert found["Checksum"] == {"ChecksumCRC32": crc32(b"".join(zlib.crc32(part).to_bytes(4) for part in parts)), "ChecksumType": "COMPOSITE"}
+    assert (found["ObjectParts"]["Parts"], found["ObjectParts"]["IsTruncated"]) == (listed, False)
+    assert attributes("parts", ["ObjectParts"], PartNumberMarker=1, MaxParts=1)["ObjectParts"] == {
+        "TotalPartsCount": 3, "PartNumberMarker": 1, "NextPartNumberMarker": 2, "MaxParts": 1, "IsTruncated": True, "Parts": listed[1:2]}
+    s3.complete_multipart_upload(**upload_parts(s3, bucket, "unchecked", [b"1"]))
+    assert attributes("unchecked", ["Checksum", "ObjectParts"]) == {"ObjectParts": {"TotalPartsCount": 1}}
+    for code, key, names in ("NoSuchKey", "missing", ["ETag"]), ("InvalidArgument", "whole", ["Colour"]):
+        with refused(code):
+            attributes(key, names)
 
 
 @pytest.mark.ci

@@ -1,5 +1,7 @@
 """Keys, users and presigned URLs on a secured cluster."""
+import contextlib
 import hmac
+import http.client
 import ssl
 import time
 import urllib.error
@@ -10,6 +12,7 @@ from s3_gateway import (
     PAGES_PORT,
     PORT,
     authority_of,
+    endpoint_of,
     keys_of,
     list_keys,
     read_object,
@@ -131,3 +134,19 @@ def test_an_overwrite_keeps_the_permissions(cluster):
         with refused("AccessDenied"):
             read_object(bob, "modes", "team/private")
     assert read_object(ann, "modes", "team/private") == b"3"
+
+
+def test_a_request_with_a_wrong_signature_takes_no_place_of_the_user_that_it_names(start_cluster):
+    cluster = start_cluster("--s3", "--secure", "--no-console", "--set", "s3gateway.max_requests=2", nodes=1)
+    ann = s3_client(cluster, "ann", signature_version="s3v4")
+    ann.create_bucket(Bucket="anns")
+    with contextlib.ExitStack() as stack:
+        for key in "ab":
+            put = http.client.HTTPSConnection(f"{cluster.subnet}.254", PORT, context=ssl.create_default_context(cafile=authority_of(cluster)))
+            stack.callback(put.close)
+            url = ann.generate_presigned_url("put_object", {"Bucket": "anns", "Key": key})
+            put.request("PUT", url.removeprefix(endpoint_of(cluster)), b"1", {"Content-Length": "2"})
+        wait_until(lambda: cluster.tusk("dfs", "-ls", "/buckets/anns").count("_COPYING_") == 2, "all of Ann's places")
+        # In Ann's share, this would wait for one of her puts.
+        with refused("SignatureDoesNotMatch"):
+            s3_client(cluster, keys=(keys_of(cluster, "ann")[0], "wrong"), read_timeout=10).list_buckets()

@@ -139,5 +139,27 @@ TEST(S3Listing, NeedsFewRequestsForAPageOfALargeDirectory) {
   }
 }
 
+TEST(S3Listing, NeedsNoMoreRequestsForAMarkerThanForTheLongestName) {
+  for (const char* piece : {"-", ":", ":-", "a/", "é"}) {
+    std::string marker;
+    while (marker.size() < 4000) marker += piece;
+    ListedTree tree(1000);
+    for (const std::string& key : {std::string("+"), std::string("only"), std::string("😀"), marker.substr(0, 60)})
+      tree.Put(key, true);
+    EXPECT_EQ(tree.List({.after = marker}), ExpectedNames(tree.keys, {.after = marker})) << piece;
+    EXPECT_LT(tree.requests, kMaxNameBytes + 20) << piece;
+  }
+}
+
+TEST(S3Listing, GoesOnAfterAMarkerThatIsLongerThanTheLongestName) {
+  ListedTree tree(1000);
+  const std::string name(kMaxNameBytes, '-');
+  tree.Put(name + "/x", true);
+  for (const char* rest : {"", "-", "--", "---", "/", "/w", "/x", "0"}) {
+    const ListQuery query{.after = name + rest};
+    EXPECT_EQ(tree.List(query), ExpectedNames(tree.keys, query)) << rest;
+  }
+}
+
 }  // namespace
 }  // namespace tusk::dfs::s3gateway

@@ -1,6 +1,8 @@
 // Signatures, bodies, ranges and routes. The signed requests are the examples of the Amazon S3 API Reference.
 #include <gmock/gmock.h>
 
+#include <cerrno>
+
 #include "common/base/try.h"
 #include "common/http/url.h"
 #include "common/security/s3_keys.h"
@@ -181,16 +183,24 @@ TEST(S3Routes, RefuseWhatTheyWouldIgnore) {
   for (const char* header :
        {"x-amz-server-side-encryption", "x-amz-acl", "x-amz-tagging", "x-amz-write-offset-bytes", "if-unmodified-since"})
     EXPECT_EQ(ErrorName(RouteOf(RequestTo("PUT", "/bucket/key", {{header, "1"}}))), "NotImplemented") << header;
-  EXPECT_EQ(ErrorName(RouteOf(RequestTo("DELETE", "/bucket/key", {{"if-match", "1"}}))), "NotImplemented");
+  EXPECT_EQ(ErrorName(RouteOf(RequestTo("DELETE", "/bucket/key", {{"x-amz-if-match-size", "1"}}))), "NotImplemented");
+  EXPECT_EQ(ErrorName(RouteOf(RequestTo("PUT", "/bucket", {{"x-amz-expected-bucket-owner", "ann"}}))), "NotImplemented");
   EXPECT_EQ(ErrorName(RouteOf(RequestTo("DELETE", "/bucket/key?versionId=3"))), "NoSuchVersion");
 }
 
-TEST(S3Documents, KeepTheSpacesOfKeysAndRefuseConditions) {
+TEST(S3Documents, KeepTheSpacesOfKeysAndRefuseUnknownConditions) {
   EXPECT_EQ(ParseDeleteList("<Delete><Object><Key> a&amp;b </Key></Object></Delete>")->objects.at(0).key, " a&b ");
-  EXPECT_EQ(ErrorName(ParseDeleteList("<Delete><Object><Key>a</Key><ETag>1</ETag></Object></Delete>")), "NotImplemented");
+  EXPECT_EQ(ErrorName(ParseDeleteList("<Delete><Object><Key>a</Key><Size>1</Size></Object></Delete>")), "NotImplemented");
+  EXPECT_EQ(ParseDeleteList("<Delete><Object><Key>a</Key><ETag>1</ETag></Object></Delete>")->objects.at(0).etag, "1");
   EXPECT_EQ(ErrorName(ParseDeleteList("<Delete><Object><Key>a</Key></Object>")), "MalformedXML");
   const std::string part = "<Part><PartNumber>1</PartNumber><ETag>a</ETag></Part>";
   EXPECT_EQ(ErrorName(ParsePartList("<List>" + part + part + "</List>")), "InvalidPartOrder");
+}
+
+// AWS's SDKs repeat a request after 500 and 503, and not after 400.
+TEST(S3Errors, OfAnOverloadedServerAreRepeatedByClients) {
+  for (const int error : {EMFILE, ENFILE, ENOMEM, ENOBUFS, EAGAIN, EADDRNOTAVAIL, ECONNREFUSED})
+    EXPECT_THAT(ErrorCodeOf(FromErrno(error, "cannot connect")).http_status, ::testing::AnyOf(500, 503)) << error;
 }
 
 TEST(S3Keys, NameOneTokenInOneWay) {

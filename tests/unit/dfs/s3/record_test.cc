@@ -32,7 +32,7 @@ TEST(S3Records, LoseWhatDependsOnTheContentWhenThatChanges) {
   EXPECT_EQ(EncodeRecord(RecordOf(file)), EncodeRecord(written));
   file.version = "4.1.2";
   const Record outdated = RecordOf(file);
-  EXPECT_THAT(outdated.etag, ::testing::MatchesRegex("[0-9a-f]{32}-0"));
+  EXPECT_THAT(outdated.etag, ::testing::MatchesRegex("[0-9a-f]{32}-1"));
   EXPECT_EQ(outdated.headers, (Fields{{"content-type", "text/csv"}}));
   EXPECT_EQ(outdated.algorithm, nullptr);
   file.version = "4.1.3";
@@ -80,6 +80,24 @@ TEST(S3Completion, RefusesPartsThatAreMissingChangedOrSmall) {
   EXPECT_EQ(error({{1, "ab"}}), "InvalidPart");
   EXPECT_EQ(error({{1, "aa", {{"x-amz-checksum-crc32", "y/Q5Jg=="}}}}), "InvalidPart");
   EXPECT_EQ(error({{2, "bb"}, {3, "cc"}}), "EntityTooSmall");
+}
+
+TEST(S3Completion, KeepsTheChecksumsOfThePartsIfTheyFitIntoAnAttribute) {
+  const ChecksumNames* const sha256 = FindChecksum("SHA256");
+  StoredParts stored;
+  std::vector<ListedPart> listed;
+  std::vector<std::string> checksums;
+  for (uint64_t number = 1; number <= 400; ++number) {
+    checksums.push_back(text::ToBase64(Digest::Of(Algorithm::kSha256, std::to_string(number))));
+    stored[number] = FileWithRecord({.etag = "aa", .algorithm = sha256, .checksum = checksums.back()}, 5 << 20);
+    listed.push_back({number, "aa"});
+    if (number < 300) continue;
+    const VersionedFile object =
+        FileWithRecord(*RecordOfCompletion({}, {.algorithm = sha256, .is_composite = true}, listed, stored));
+    EXPECT_LT(kRecordXattr.size() + object.xattr.size(), kMaxXattrBytes);
+    const std::vector<std::string> kept = PartChecksumsOf(RecordOf(object));
+    EXPECT_TRUE(kept == checksums || (number > 350 && kept.empty())) << number;
+  }
 }
 
 }  // namespace
