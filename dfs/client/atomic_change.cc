@@ -165,6 +165,12 @@ std::string PathAfterRenames(const std::vector<RenameStep>& renames, std::string
   return path;
 }
 
+Result<std::string> RemoteFileSystem::AskLocation(InodeId inode) {
+  return namenode().Ask(
+      kStat, [&](auto request) { request.setPath(PathOfInode(inode)); },
+      [](auto reply) { return std::string(reply.getLocation().cStr()); });
+}
+
 Result<std::string> LocateInode(FileSystem& files, InodeId inode) {
   auto* const remote = dynamic_cast<RemoteFileSystem*>(&files);
   TUSK_ASSIGN(std::string path, remote == nullptr ? Result<std::string>("") : remote->AskLocation(inode));

@@ -10,7 +10,6 @@
 #include "dfs/client/visible_length.h"
 #include "dfs/protocol/atomic_change_wire.h"
 #include "dfs/protocol/convert.h"
-#include "dfs/protocol/inode_path.h"
 #include "dfs/protocol/path.h"
 
 namespace tusk::dfs {
@@ -335,12 +334,6 @@ Status RemoteFileSystem::Send(const AtomicChange& change) {
   };
   const auto in_safe_mode = change.fails_in_safe_mode ? NameNodeLink::SafeMode::kRefuse : NameNodeLink::SafeMode::kAsConfigured;
   return namenode().Change(kAtomicChange, fill, in_safe_mode);
-}
-
-Result<std::string> RemoteFileSystem::AskLocation(InodeId inode) {
-  return namenode().Ask(
-      kStat, [&](auto request) { request.setPath(PathOfInode(inode)); },
-      [](auto reply) { return std::string(reply.getLocation().cStr()); });
 }
 
 Result<bool> FileSystem::Delete(const std::string& path, bool recursive) {
