@@ -245,7 +245,8 @@ Result<Record> Bucket::PutDirectory(const std::string& key, const WriteCondition
   const auto mark = [&]() -> Status {
     TUSK_ASSIGN(const Destination place, Locate(key));
     TUSK_TRY(condition.Check(place.etag));
-    AtomicChange change{.conditions = {place.exists() ? HasSameRecord(place.reached) : place.Unchanged()}};
+    AtomicChange change{.conditions = {place.Unchanged()}};
+    if (place.exists()) change.conditions.push_back(HasSameRecord(place.reached));
     place.ImplyParents(&change);
     if (!place.exists()) change.directories.push_back(place.path);
     // The new record has the present version, so it must say by itself that the directory was made or changed by somebody.
