@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "cluster/backup/full/side_folders.h"
 #include "common/base/try.h"
 #include "common/process/exit_status.h"
 #include "common/process/installation.h"
@@ -46,6 +47,19 @@ void TellOfClosing(const RestoredFiles& restored) {
                restored.closed_for.c_str());
 }
 
+// Restores the path as `to`, which has the name `name` in SQL or is about to get it.
+Result<RestoredFiles> RestoreWithSideFolders(const Context& context, BackupId id, const Index& index,
+                                             const std::vector<Entry>& parents, const std::string& to, const SqlObject& name) {
+  TUSK_ASSIGN(RestoredFiles restored, RestorePath(context, id, index, parents, to));
+  const bool has_definitions = name.size() == (parents.back().is_directory ? 1u : 2u);
+  if (!has_definitions) return restored;
+  TUSK_ASSIGN(const std::string warehouse, dfs::NormalizePath(context.config.Get(sql::kWarehouse)));
+  const Result<std::vector<std::string>> lost = RestoreSideFolders(context, id, index, warehouse, to);
+  TUSK_TRY(lost.status().WithContext("cannot restore the sequences and passwords of " + to + "; delete it, and start again"));
+  restored.lost.insert(restored.lost.end(), lost->begin(), lost->end());
+  return restored;
+}
+
 Result<process::ExitStatus> RunInGateway(const config::Config& config, const std::string& client, const Sql& statement) {
   std::vector<std::string> words{client, "-c", statement.sql()};
   for (const auto& setting : config.Show()) {
@@ -68,7 +82,7 @@ Status RestoreThroughGateway(const Context& context, BackupId id, const Index& i
   TUSK_ASSIGN(const bool is_copied, context.files->Exists(unnamed));
   if (!is_copied) {
     TUSK_TRY(context.files->Delete(unchecked, true, dfs::Trash::kSkip));
-    TUSK_ASSIGN(const RestoredFiles restored, RestorePath(context, id, index, parents, unchecked));
+    TUSK_ASSIGN(const RestoredFiles restored, RestoreWithSideFolders(context, id, index, parents, unchecked, name));
     if (!restored.lost.empty()) {
       TUSK_TRY(context.files->Delete(unchecked, true, dfs::Trash::kSkip));
       return Corruption("the backup " + IdText(id) + " is damaged or partial, and lacks " + restored.lost.front() +
@@ -116,7 +130,7 @@ Result<RestoredFiles> RestorePart(const Context& context, const Backup& backup) 
     TUSK_TRY(RestoreThroughGateway(context, backup.id, index, *parents, to, original, name));
     return RestoredFiles();
   }
-  TUSK_ASSIGN(RestoredFiles restored, RestorePath(context, backup.id, index, *parents, to));
+  TUSK_ASSIGN(RestoredFiles restored, RestoreWithSideFolders(context, backup.id, index, *parents, to, name));
   TellOfClosing(restored);
   std::printf("Restored %s from the backup %s.\n", to.c_str(), IdText(backup.id).c_str());
   return restored;

@@ -140,3 +140,20 @@ def test_the_copy_has_passwords_of_its_own(cluster):
     cluster.tusk("sql", "-c", "ALTER TABLE spare.t OWNER TO bob")
     for user, table in (("ann", "keys.t"), ("bob", "spare.t")):
         assert "hush" in cluster.sql(user, f"SELECT ftoptions FROM pg_foreign_table WHERE ftrelid = '{table}'::regclass")
+
+
+@pytest.mark.parametrize("name", ["same", "renamed"])
+def test_a_backup_brings_back_the_positions_and_passwords_that_vacuum_has_deleted(cluster, tmp_path, name):
+    original = "same" if name == "same" else "first"
+    topic = f"""(url text) WITH (format = 'json', location = 'kafka://{cluster.subnet}.200:9092/t', "kafka.sasl.password" = '{{}}')"""
+    rows(cluster, f"CREATE SCHEMA {original}", f"CREATE SEQUENCE {original}.q", f"SELECT setval('{original}.q', 41)", f"GRANT USAGE ON {original}.q TO bob",
+         f"CREATE TABLE {original}.t {topic.format('hush')}", f"CREATE TABLE unrelated {topic.format('forgotten')}")
+    cluster.tusk("backups", "create", tmp_path, "files")
+    rows(cluster, f"DROP SCHEMA {original} CASCADE", "DROP TABLE unrelated", "PURGE DROPPED")
+    cluster.tusk("dfs", "-touch", "-t", "20200101:000000", f"{WAREHOUSE}/.passwords-*", f"{WAREHOUSE}/.sequence-*")
+    cluster.tusk("sql", "-c", "VACUUM")
+    cluster.tusk("backups", "restore", tmp_path, "--path", f"{WAREHOUSE}/{original}", "--to", f"{WAREHOUSE}/{name}")
+    assert rows(cluster, f"SELECT nextval('{name}.q')", user="bob") == ["42"]
+    assert "hush" in cluster.sql("ann", f"SELECT ftoptions FROM pg_foreign_table WHERE ftrelid = '{name}.t'::regclass")
+    assert "forgotten" not in cluster.tusk("dfs", "-cat", f"{WAREHOUSE}/.passwords-*/*")
+    assert "hush" not in cluster.run("tusk", "dfs", "-cat", f"{WAREHOUSE}/.passwords-*/options.json", user="bob").stdout
