@@ -11,6 +11,7 @@ import pytest
 from free_subnet import free_subnet
 from local_cluster import BIN, CommandFailed, LocalCluster
 from postgres_server import PostgresServer
+from stored_things import Files, run_lines, streamed
 from waiting import wait_until
 
 pytestmark = pytest.mark.ci
@@ -53,14 +54,7 @@ def release_day(cluster, number):
 
 
 def attributes(cluster):
-    commands = (["dfs", "-ls", "-R", "/kept"], ["dfs", "-getfacl", "-R", "/kept"], ["dfs", "-getfattr", "-R", "-d", "/kept"], ["dfs", "-count", "-q", "/kept"],
-                ["dfs", "-stat", "%Y %o", "/kept", "/kept/ann/é *"], ["dfs", "-checksum", "/kept/ann/é *"], ["dfs", "-cat", "/kept/link", "/link"],
-                ["storagepolicies", "-getStoragePolicy", "-path", "/kept/ann"], ["tablets", "user_permission", "cells"])
-    return [cluster.tusk(*words) for words in commands] + [line for line in cluster.tusk("dfsadmin", "-userQuotas").split() if line == "4321"]
-
-
-def streamed(cluster, table):
-    return sorted(json.loads(line)["id"] for line in cluster.tusk("dfs", "-cat", f"/out/{table}/rows/part-*").splitlines())
+    return Files().look(cluster) | run_lines(cluster, "dfs -ls -R /kept", "tablets user_permission cells")
 
 
 def await_copied(cluster, count):
@@ -81,15 +75,8 @@ def collect_line(cluster, directory, fails=False):
 
 class LostCluster(unittest.TestCase):
     def fill(self, cluster):
-        cluster.tusk("dfs", "-mkdir", "-p", "/kept/ann/empty", "/lines")
-        cluster.tusk("dfs", "-D", "dfs.block_size=1m", "-put", "-", "/kept/ann/é file", stdin="x" * 1_100_000)
-        cluster.tusk("dfs", "-put", "-", "/kept/small", stdin="small")
-        for command in ("dfs -chown -R ann:staff /kept/ann", "dfs -chmod 1750 /kept/ann", "dfs -setfacl -m user:bob:r-x,default:user:bob:r-- /kept/ann",
-                        "dfs -setfattr -n user.colour -v red /kept/small", "dfs -ln -s small /kept/link", "dfs -ln -s kept/link /link",
-                        "dfsadmin -setQuota 99 /kept", "dfsadmin -setUserQuota 4321 ann",
-                        "storagepolicies -setStoragePolicy -path /kept/ann -policy ONE_SSD", "tablets create cells f --split 5", "tablets grant cells ann read",
-                        "coord create /numbers"):
-            cluster.tusk(*command.split())
+        Files().store(cluster)
+        run_lines(cluster, "dfs -mkdir /lines", "tablets create cells f --split 5", "tablets grant cells ann read", "coord create /numbers")
         for statement in TABLES:
             cluster.csv_rows(statement)
         cluster.expect(BIN / "follow_rows", "events", "/out/events", "--name", "events")
