@@ -151,7 +151,8 @@ class Engines(MetastoreCase):
             self.assertEqual(self.session(user="bob")(f"TABLE {name}"), [(42, 1)])
         self.sql("GRANT SELECT ON t TO PUBLIC")
         self.spark("INSERT OVERWRITE t VALUES (1, 1)", "CREATE TABLE other USING parquet AS TABLE t")
-        self.cluster.tusk("dfs", "-ls", f"/user/hive/warehouse/{self.db}.db/t", f"/user/hive/warehouse/{self.db}.db/other", user="eve")
+        self.cluster.tusk("dfs", "-ls", f"/user/hive/warehouse/{self.db}.db/t", user="eve")
+        self.cluster.refused("dfs", "-ls", f"/user/hive/warehouse/{self.db}.db/other", user="eve")
 
     def test_a_quote_that_hive_pairs_across_fields_is_an_error(self):
         self.put(f"{self.directory}/rows", 'ab"c,d"e,f\n')
