@@ -50,7 +50,7 @@ def has_no_record(s3, bucket, key):
 
 
 def web(cluster):
-    return f"webhdfs://{cluster.subnet}.254:9870"
+    return f"webhdfs://{cluster.subnet}.251:9870"
 
 
 def restore(cluster, repository, bucket, to):
