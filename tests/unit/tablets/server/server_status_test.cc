@@ -6,11 +6,11 @@
 namespace tusk::tablets {
 namespace {
 
-using testing::HasSubstr;
-using testing::Not;
+using ::testing::HasSubstr;
+using ::testing::Not;
 
 // Ann's table has a hot tablet, one that cannot be opened, and one of a dead server. Its name and keys all contain "secret".
-class ServerStatusTest : public testing::Test {
+class ServerStatusTest : public ::testing::Test {
  protected:
   ServerStatusTest() {
     table_.set_name("secret_table");
