@@ -159,7 +159,7 @@ def test_head_get_and_listing_agree_on_an_etag_that_follows_the_content(cluster,
     path = f"/buckets/{bucket}/file"
     s3.put_object(Bucket=bucket, Key="file", Body=b"abc")
     seen = [current()]
-    for words in ("-appendToFile", "-", path), ("-truncate", "-w", "3", path), ("-appendToFile", "-", path), ("-put", "-f", "-", path):
+    for words in ("-appendToFile", "-", path), ("-truncate", "-w", "2", path), ("-appendToFile", "-", path), ("-put", "-f", "-", path):
         cluster.tusk("dfs", *words, stdin="d")
         assert current() not in seen and current().endswith('-1"')
         seen.append(current())
