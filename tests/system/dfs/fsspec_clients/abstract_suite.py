@@ -6,7 +6,7 @@ from fsspec.tests import abstract
 SUITES = [suite for name, suite in vars(abstract).items() if name.startswith("Abstract") and name.endswith("Tests")]
 
 
-class TestDfs(abstract.AbstractFixtures, *SUITES):
+class TestDfs(abstract.AbstractFixtures, *SUITES):  # type: ignore[misc]
     @pytest.fixture
     def fs(self, files):
         return files
