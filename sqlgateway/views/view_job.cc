@@ -39,7 +39,7 @@ Status CheckOnlyOwnerWrites(dfs::FileSystem& files, const FoundView& view) {
     for (const auto& [user, access] : list.access) {
       if (user == list.owner || (access & kWriteBit) == 0) continue;
       return Refuse(sqlstate::kNoPermission, user + " may write the files of the view, and could replace its query",
-                    "Revoke all privileges on the view except SELECT.");
+                    "Take away the write access to " + path + " with tusk dfs -setfacl.");
     }
     if (list.owner != view.owner) return Refuse(sqlstate::kNoPermission, path + " does not belong to " + view.owner);
   }

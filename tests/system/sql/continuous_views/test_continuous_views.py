@@ -257,7 +257,7 @@ def test_an_error_is_shown_and_passes(client: Client) -> None:
     client.run("DROP TABLE pieces CASCADE")
 
 
-def test_a_view_follows_its_new_owner(client: Client) -> None:
+def test_a_view_follows_its_new_owner(cluster: LocalCluster, client: Client) -> None:
     client.run("CREATE TABLE gifts (n int); GRANT SELECT ON gifts TO ann")
     client.run("CREATE MATERIALIZED VIEW given WITH (refresh = 'continuous') AS SELECT sum(n) FROM gifts")
     wait_until(lambda: client.status("given")[0] == "running", "the view to run")
@@ -265,6 +265,9 @@ def test_a_view_follows_its_new_owner(client: Client) -> None:
     client.run("INSERT INTO gifts VALUES (2)")
     wait_until(lambda: client.run("SELECT * FROM given") == Counter([(2,)]), "a row under the new owner")
     client.run("GRANT INSERT ON given TO bob")
+    client.run("INSERT INTO gifts VALUES (3)")
+    wait_until(lambda: client.run("SELECT * FROM given") == Counter([(5,)]), "a row after a grant, which gives no access to files")
+    cluster.tusk("dfs", "-setfacl", "-m", "user:bob:rwx", "/user/tusk/warehouse/public/given", user="ann")
 
     def fails_after_a_change() -> bool:
         client.run("INSERT INTO gifts VALUES (0)")
