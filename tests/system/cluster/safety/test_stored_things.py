@@ -123,10 +123,12 @@ def restore_directories(cluster, repository):
 
 
 def replace_with_copies(cluster, trees, *command):
-    for tree in trees:
-        cluster.tusk(*command, tree, "/copy")
-        cluster.tusk("dfs", "-rm", "-r", "-skipTrash", tree)
-        cluster.tusk("dfs", "-mv", "/copy", tree)
+    # These would delete files of row logs and views while they are copied.
+    with without(cluster, "sqlgateway", "ingest"):
+        for tree in trees:
+            cluster.tusk(*command, tree, "/copy")
+            cluster.tusk("dfs", "-rm", "-r", "-skipTrash", tree)
+            cluster.tusk("dfs", "-mv", "/copy", tree)
     cluster.tusk("stream", "restart", "events")
 
 
