@@ -165,7 +165,10 @@ Status Dropper::DropRelation(const dialect::Name& name) {
     work_.transaction.Add({warehouse::NameChange::Kind::kDrop, marker->schema, marker->name});
   const warehouse::TableChange* const made = work_.transaction.Find(found->folder);
   const bool has_no_name_yet = made != nullptr && made->base < 0 && warehouse::IsHiddenPath(found->folder);
-  work_.transaction.Forget(found->folder);
+  // A table with a location may be a second name for a directory that the transaction has changed under its first one.
+  const bool is_second_name =
+      found->definition && made != nullptr && work_.catalog.FolderOf(made->schema, made->name) == found->folder;
+  if (!is_second_name) work_.transaction.Forget(found->folder);
   if (has_no_name_yet) return OkStatus();
   work_.transaction.Add({.kind = warehouse::NameChange::Kind::kDrop,
                          .schema = name.schema,

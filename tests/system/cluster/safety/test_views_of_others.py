@@ -122,6 +122,14 @@ def test_the_renaming_transaction_does_not_own_the_materialized_view(cluster: Lo
     cluster.sql("ann", f"CREATE TABLE lent.alias () WITH (location = 'dfs://{WAREHOUSE}/public/kept')")
     cluster.sql("bob", "REVOKE SELECT ON kept FROM ann")
     for name in ("kept", "lent.alias"):
-        for statement in ("TABLE {}", "SELECT count(*) FROM {}", "REFRESH MATERIALIZED VIEW {}", "GRANT SELECT ON {} TO eve", "DROP MATERIALIZED VIEW {}",
+        for statement in ("TABLE {}", "SELECT count(*) FROM {}", "REFRESH MATERIALIZED VIEW {}", "GRANT SELECT ON {} TO eve",
                           "ALTER MATERIALIZED VIEW {} RENAME a TO b", "COMMENT ON MATERIALIZED VIEW {} IS 'x'"):
             assert_fails(cluster, "ann", "42501", "BEGIN", "ALTER TABLE lent.t RENAME TO u", statement.format(name))
+    assert_fails(cluster, "ann", "42501", "BEGIN", "ALTER TABLE lent.t RENAME TO u", "DROP MATERIALIZED VIEW kept")
+    cluster.sql("ann", "BEGIN", "ALTER TABLE lent.t RENAME TO u", "DROP MATERIALIZED VIEW lent.alias", "COMMIT")
+    assert cluster.sql("bob", "REFRESH MATERIALIZED VIEW kept", "TABLE kept") == "1"
+
+
+def test_dropping_a_second_name_keeps_the_changes_of_the_table(cluster: LocalCluster) -> None:
+    cluster.sql("ann", "CREATE TABLE named (a int)", f"CREATE TABLE named_again () WITH (location = 'dfs://{WAREHOUSE}/public/named')")
+    assert cluster.sql("ann", "BEGIN", "INSERT INTO named VALUES (1)", "DROP TABLE named_again", "COMMIT", "TABLE named") == "1"
