@@ -289,13 +289,15 @@ def test_grantees_write_a_table_in_the_schema_of_a_third_user(servers):
 
 @pytest.mark.ci
 def test_a_table_that_is_replaced_during_a_statement_takes_no_file_elsewhere(servers):
-    schema, table, secret = table_in_schema_of_eve(servers)
+    schema, _, secret = table_in_schema_of_eve(servers)
+    # The file of a partition is created only when its first row has arrived.
+    servers.run("ann", f"CREATE TABLE {schema}.parts (a text, kind int) PARTITION BY LIST (kind)", f"GRANT INSERT ON {schema}.parts TO bob")
     before = servers.files_in(secret)
     with servers.connect("bob") as bob, pytest.raises((psycopg.errors.SerializationFailure, psycopg.errors.InsufficientPrivilege)):
-        bob.execute(f"BEGIN; DELETE FROM {schema}.t WHERE false")
-        with bob.cursor().copy(f"COPY {schema}.t FROM STDIN") as copy:
-            replace_by_symlink(servers, table, secret)
-            copy.write("planted\n")
+        bob.execute("BEGIN")
+        with bob.cursor().copy(f"COPY {schema}.parts FROM STDIN") as copy:
+            replace_by_symlink(servers, f"{WAREHOUSE}/{schema}/parts", secret)
+            copy.write("planted\t1\n")
     assert servers.files_in(secret) == before
 
 
@@ -321,7 +323,7 @@ def test_ingest_writes_nothing_into_what_has_replaced_the_table(servers):
     before = servers.files_in(secret)
     servers.cluster.tusk("ingest", "load", f"{schema}.t", "-", stdin='{"a": "first"}', user="bob")
     replace_by_symlink(servers, table, secret)
-    assert not servers.bob_can("ingest", "load", f"{schema}.t", "-", stdin='{"a": "planted"}')
+    assert "symlink" in servers.cluster.refused("ingest", "load", f"{schema}.t", "-", stdin='{"a": "planted"}', user="bob")
     assert servers.run("ann", f"TABLE {schema}.t_moved ORDER BY 1") == [("first",), ("granted",)]
     assert servers.files_in(secret) == before
 

@@ -122,6 +122,7 @@ TEST(Transaction, IsTheSameInTheNextWorker) {
 
 TEST(Transaction, RemembersWhichDirectoryItHasBorrowed) {
   Transaction transaction;
+  transaction.Change("public", "t", "/t", Committed(3, {"a"})).removed.push_back("a");
   transaction.lenders()["/t"] = {"ann", dfs::InodeId(7)};
   const auto read = Transaction::Decode(transaction.Encode());
   ASSERT_TRUE(read.ok()) << read.status();
