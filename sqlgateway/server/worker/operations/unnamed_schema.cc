@@ -41,7 +41,8 @@ Result<std::optional<UnnamedObject>> ReadUnnamedObject(dfs::FileSystem& files, c
 Status CommitUnnamedTable(Work& work, const UnnamedObject& object, tables::Metadata metadata, const char* operation) {
   if (metadata == object.table->metadata) return OkStatus();
   TUSK_TRY(warehouse::CompleteMetadata(&object.table->metadata, &metadata));
-  const catalog::Relation relation{object.name.schema, object.name.name, 1, object.file.owner, object.file.mode, object.folder};
+  catalog::Relation relation{object.name.schema, object.name.name, 1, object.file.owner, object.file.mode, object.folder};
+  relation.inode = object.file.inode;
   if (!object.definition) TUSK_TRY(work.names.access().PrepareForWriter(relation, work.user));
   // A checkpoint in the background would not find the directory.
   tables::CheckpointFormat format = work.catalog.format();
