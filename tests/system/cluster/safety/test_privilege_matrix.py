@@ -293,7 +293,9 @@ def test_a_table_that_is_replaced_during_a_statement_takes_no_file_elsewhere(ser
     # The file of a partition is created only when its first row has arrived.
     servers.run("ann", f"CREATE TABLE {schema}.parts (a text, kind int) PARTITION BY LIST (kind)", f"GRANT INSERT ON {schema}.parts TO bob")
     before = servers.files_in(secret)
-    with servers.connect("bob") as bob, pytest.raises((psycopg.errors.SerializationFailure, psycopg.errors.InsufficientPrivilege)):
+    # On a busy machine, the statement may look the table up only while it is being replaced, or afterwards.
+    refusals = psycopg.errors.SerializationFailure, psycopg.errors.UndefinedTable, psycopg.errors.InsufficientPrivilege
+    with servers.connect("bob") as bob, pytest.raises(refusals):
         bob.execute("BEGIN")
         with bob.cursor().copy(f"COPY {schema}.parts FROM STDIN") as copy:
             replace_by_symlink(servers, f"{WAREHOUSE}/{schema}/parts", secret)
