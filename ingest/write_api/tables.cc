@@ -61,6 +61,10 @@ Result<std::shared_ptr<OpenTable>> Tables::Find(const std::string& user, const T
   TUSK_TRY(warehouse::CheckMayWrite(*dfs::Anchored(files, anchor), user, files_of, config_.Get(kWarehouse), table, needed)
                .WithContext(user + (needed == catalog::privilege::kInsert ? " cannot insert into " : " cannot change rows of ") +
                             table.schema + "." + table.name));
+  if (table.owner != user) {
+    TUSK_ASSIGN(const auto owner, warehouse::FindTableOwner(*dfs::Anchored(files, anchor), user, files_of, table.folder));
+    table.owner = owner.name;
+  }
   TUSK_ASSIGN(const auto unanchored, users_.Find(table.owner));
   const std::lock_guard lock(mutex_);
   // Only the owner's rows may go on into a table that replaces this one. The owner shares the writer of other users, though,

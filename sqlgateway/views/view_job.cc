@@ -10,6 +10,7 @@
 
 #include "common/base/clock.h"
 #include "common/base/try.h"
+#include "sqlgateway/execution/warehouse/names/table_lookup.h"
 #include "sqlgateway/execution/warehouse/rows/row_log.h"
 #include "sqlgateway/storage/catalog/stored_privileges.h"
 #include "sqlgateway/storage/tables/log_names.h"
@@ -138,12 +139,12 @@ Status ViewJob::OpenWarehouse() {
 
 // As for a query, ingested rows are flushed as their table's owner, and without the settings of the reader.
 Status ViewJob::FlushInput(const std::string& table, rowlog::Position end) {
-  TUSK_ASSIGN(const dfs::FileStatus folder, warehouse_->catalog().files().Stat(table));
-  TUSK_ASSIGN(const auto files, options_.files_of(folder.owner));
+  TUSK_ASSIGN(const auto owner,
+              warehouse::FindTableOwner(warehouse_->catalog().files(), options_.view.owner, options_.files_of, table));
   if (!flusher_ || flusher_->engine().IsInvalidated()) {
-    TUSK_ASSIGN(flusher_, warehouse::Warehouse::Open(files, options_.warehouse, options_.spill_folder + "/flush"));
+    TUSK_ASSIGN(flusher_, warehouse::Warehouse::Open(owner.files, options_.warehouse, options_.spill_folder + "/flush"));
   }
-  flusher_->UseFiles(files);
+  flusher_->UseFiles(owner.files);
   return flusher_->FlushRowLog(table, end).status();
 }
 

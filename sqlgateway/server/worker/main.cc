@@ -13,6 +13,7 @@
 #include "dfs/protocol/settings.h"
 #include "mapreduce/protocol/settings.h"
 #include "sqlgateway/execution/warehouse/files/checkpoint_format.h"
+#include "sqlgateway/execution/warehouse/names/table_lookup.h"
 #include "sqlgateway/execution/warehouse/rows/row_log.h"
 #include "sqlgateway/execution/warehouse/sequences.h"
 #include "sqlgateway/execution/warehouse/spill_folder.h"
@@ -111,13 +112,12 @@ int Serve() {
   // The engine asks for tables while it plans, so another one flushes their row logs: as their owner, for a reader need not be a writer.
   std::unique_ptr<warehouse::Warehouse> flusher;
   const warehouse::FlushFunction flush = [&](const std::string& table, rowlog::Position end) -> Status {
-    TUSK_ASSIGN(const dfs::FileStatus status, catalog.files().Stat(table));
-    TUSK_ASSIGN(const auto owners, files_of(status.owner));
+    TUSK_ASSIGN(const auto owner, warehouse::FindTableOwner(catalog.files(), state.user, files_of, table));
     if (flusher && flusher->engine().IsInvalidated()) flusher.reset();
     if (!flusher) {
-      TUSK_ASSIGN(flusher, warehouse::Warehouse::Open(owners, catalog.warehouse(), folder.path() + "/mover"));
+      TUSK_ASSIGN(flusher, warehouse::Warehouse::Open(owner.files, catalog.warehouse(), folder.path() + "/mover"));
     }
-    flusher->UseFiles(owners);
+    flusher->UseFiles(owner.files);
     return flusher->FlushRowLog(table, end).status();
   };
   catalog.UseRowLogs([&](const std::string& place, tables::SnapshotPtr table) {

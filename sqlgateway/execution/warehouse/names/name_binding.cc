@@ -11,6 +11,7 @@
 #include "sqlgateway/execution/warehouse/names/analysis.h"
 #include "sqlgateway/execution/warehouse/names/name_resolver.h"
 #include "sqlgateway/execution/warehouse/names/search_path.h"
+#include "sqlgateway/execution/warehouse/names/table_lookup.h"
 #include "sqlgateway/execution/warehouse/privileges/column_grants.h"
 #include "sqlgateway/execution/warehouse/properties/field_properties.h"
 #include "sqlgateway/execution/warehouse/properties/numeric_scales.h"
@@ -218,8 +219,12 @@ Result<T> NameResolver::ByColumns(const catalog::Relation& table, const Status& 
   if (table.owner == reader()) return table.is_former ? out_of_reach : denied;
   auto files = files_of_(table.owner);
   if (!files.ok()) return denied;
+  // The grants and the rows must come from the same directory.
+  const Result<TableOwner> owner = FindTableOwner(**files, "", files_of_, table.folder);
+  NoteIfReadFailure(owner.status());
+  if (!owner.ok() || owner->name != table.owner) return table.is_former ? out_of_reach : denied;
   const auto files_before = catalog_.shared_files();
-  catalog_.UseFiles(std::move(*files));
+  catalog_.UseFiles(owner->files);
   const auto snapshot = catalog_.Snapshot(table.folder);
   NoteIfReadFailure(snapshot.status());
   std::set<std::string> columns = snapshot.ok() ? ColumnsFor(reader(), (*snapshot)->metadata) : std::set<std::string>();

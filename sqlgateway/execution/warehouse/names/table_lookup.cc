@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/base/try.h"
+#include "dfs/client/anchor.h"
 #include "sqlgateway/execution/warehouse/privileges/borrowed_tables.h"
 #include "sqlgateway/storage/catalog/stored_privileges.h"
 #include "sqlgateway/storage/tables/log_names.h"
@@ -32,6 +33,22 @@ Status CheckMayWrite(dfs::FileSystem& files, const std::string& user, const File
   TUSK_ASSIGN(const catalog::AccessList list, catalog::ReadAccessList(files, table.folder, catalog::ObjectType::kTable));
   TUSK_ASSIGN(const bool holds, catalog::HoldsAny(files, table.folder, list, user, needed));
   return holds ? OkStatus() : Status(Code::kPermissionDenied, not_granted);
+}
+
+Result<TableOwner> FindTableOwner(dfs::FileSystem& files, const std::string& user, const FilesOfUser& files_of,
+                                  const std::string& folder) {
+  TUSK_ASSIGN(const dfs::FileStatus directory, files.Stat(folder));
+  const auto anchored = [&](const std::string& name) -> Result<TableOwner> {
+    TUSK_ASSIGN(auto unanchored, files_of(name));
+    return TableOwner{name, dfs::Anchored(std::move(unanchored), {folder, directory.inode})};
+  };
+  TUSK_ASSIGN(TableOwner owner, anchored(directory.owner));
+  if (owner.name == user) return owner;
+  TUSK_ASSIGN(const dfs::FileStatus log, owner.files->StatLink(tables::LogFolder(folder)));
+  if (log.owner == owner.name) return owner;
+  if (log.owner == user) return anchored(user);
+  return Status(Code::kPermissionDenied, "permission denied: " + folder + " belongs to " + owner.name + ", but its log to " +
+                                             log.owner + "; give both to one user with tusk dfs -chown -R");
 }
 
 }  // namespace tusk::sql::warehouse

@@ -20,4 +20,15 @@ Result<std::optional<catalog::Relation>> LookUpRelation(std::shared_ptr<dfs::Fil
 Status CheckMayWrite(dfs::FileSystem& files, const std::string& user, const FilesOfUser& files_of, const std::string& path,
                      const catalog::Relation& table, catalog::Privileges needed);
 
+struct TableOwner {
+  std::string name;
+  std::shared_ptr<dfs::FileSystem> files;  // with that user's rights, and anchored at the table's directory
+};
+
+// Returns the user with whose rights a server may act on what the log in `folder` says. That is the owner of both the directory
+// and the log, because anybody can put a log into a shared directory. If they have two owners, it is `user` if that is one of
+// them, and otherwise the result is kPermissionDenied. `user` is empty for work that must not have a reader's rights.
+Result<TableOwner> FindTableOwner(dfs::FileSystem& files, const std::string& user, const FilesOfUser& files_of,
+                                  const std::string& folder);
+
 }  // namespace tusk::sql::warehouse

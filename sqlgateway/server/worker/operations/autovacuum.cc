@@ -4,6 +4,7 @@
 
 #include "common/base/try.h"
 #include "sqlgateway/execution/warehouse/files/compaction.h"
+#include "sqlgateway/execution/warehouse/names/table_lookup.h"
 #include "sqlgateway/server/worker/authorize.h"
 #include "sqlgateway/storage/tables/vacuum.h"
 
@@ -43,6 +44,19 @@ Status SurveyTables(Work& work) {
   return OkStatus();
 }
 
+// The gateway has chosen the user by a directory that somebody may have replaced since. The anchor stays until the next statement,
+// so it also covers the commit.
+Status ConfineToTable(Work& work, const catalog::Relation& table) {
+  const auto files_of = [&](const std::string& user) -> Result<std::shared_ptr<dfs::FileSystem>> {
+    if (user != work.state.user) return warehouse::PermissionDenied(work.names.access().Of(table));
+    return work.catalog.shared_files();
+  };
+  TUSK_ASSIGN(const auto owner, warehouse::FindTableOwner(work.catalog.files(), "", files_of, table.folder));
+  work.engine.UseFiles(owner.files);
+  work.catalog.UseFiles(owner.files);
+  return OkStatus();
+}
+
 }  // namespace
 
 Status RunAutovacuum(Work& work, const dialect::Maintain& maintain) {
@@ -51,8 +65,9 @@ Status RunAutovacuum(Work& work, const dialect::Maintain& maintain) {
   std::vector<dialect::Name> names = maintain.tables;
   TUSK_TRY(KeepOwnTables(work, &names));
   for (const dialect::Name& name : names) {
+    TUSK_ASSIGN(const catalog::Relation table, work.names.GetTable(name));
+    TUSK_TRY(ConfineToTable(work, table));
     if (is_due) {
-      TUSK_ASSIGN(const catalog::Relation table, work.names.GetTable(name));
       TUSK_ASSIGN(const tables::SnapshotPtr snapshot, work.names.Snapshot(table));
       TUSK_TRY(DeleteExpiredFiles(work, table, *snapshot, false));
     }

@@ -208,7 +208,7 @@ def test_no_other_way_gives_more(servers, grants):
     assert {name: attempt() for _, name, attempt in ways} == {name: servers.postgres_allows(statement, schema) for statement, name, _ in ways}
     added = [('by "job",',), ("ingested",)] * servers.postgres_allows(INSERT, schema)
     assert servers.run("ann", f"SELECT url FROM {schema}.t ORDER BY bytes") == [(SECRET,), ("b",), ("c",), ("unflushed",), *added]
-    assert {line.split()[2] for line in servers.cluster.tusk("dfs", "-ls", "-R", table).splitlines()} == {"ann"}
+    assert owners_in(servers, table) == {"ann"}
 
 
 @pytest.mark.ci
@@ -328,6 +328,60 @@ def test_ingest_writes_nothing_into_what_has_replaced_the_table(servers):
     assert "symlink" in servers.cluster.refused("ingest", "load", f"{schema}.t", "-", stdin='{"a": "planted"}', user="bob")
     assert servers.run("ann", f"TABLE {schema}.t_moved ORDER BY 1") == [("first",), ("granted",)]
     assert servers.files_in(secret) == before
+
+
+def move_into_shared_directory(servers, name):
+    """Eve moves her table's files to a directory of the superuser in which everybody may write, and links its name to that."""
+    table, shared = f"{WAREHOUSE}/public/{name}", f"/{name}"
+    servers.cluster.tusk("dfs", "-mkdir", shared)
+    servers.cluster.tusk("dfs", "-chmod", "1777", shared)
+    servers.cluster.tusk("dfs", "-mv", f"{table}/*", shared, user="eve")
+    replace_by_symlink(servers, table, shared)
+    return shared
+
+
+def owners_in(servers, directory):
+    return {line.split()[2] for line in servers.cluster.tusk("dfs", "-ls", "-R", directory).splitlines()}
+
+
+@pytest.mark.ci
+def test_a_log_in_the_directory_of_another_user_grants_no_columns(servers):
+    servers.run("eve", f"CREATE TABLE forged AS SELECT '{SECRET}' AS a", "GRANT SELECT (a) ON forged TO PUBLIC")
+    assert servers.run("bob", "SELECT a FROM forged") == [(SECRET,)]
+    shared = move_into_shared_directory(servers, "forged")
+    # Eve's log now names a private file of the superuser.
+    servers.cluster.tusk("dfs", "-chown", getuser(), f"{shared}/*.parquet")
+    servers.cluster.tusk("dfs", "-chmod", "600", f"{shared}/*.parquet")
+    servers.cluster.tusk("dfs", "-chmod", "000", f"{shared}/_delta_log", user="eve")
+    assert outcome(servers.tusk["eve"], "SELECT a FROM forged")[0] == "42501"
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize("loads_again", [False, True])
+def test_a_log_in_the_directory_of_another_user_gets_ingested_rows_as_its_own_user(servers, loads_again):
+    name = f"planted{next(SCHEMA_NUMBERS)}"
+    servers.run("eve", f"CREATE TABLE {name} (a text)")
+    servers.cluster.tusk("ingest", "load", name, "-", stdin='{"a": "row"}', user="eve")
+    shared = move_into_shared_directory(servers, name)
+    if loads_again:
+        servers.cluster.tusk("ingest", "load", name, "-", stdin='{"a": "row"}', user="eve")
+    assert servers.run("eve", f"TABLE {name}") == [("row",)] * (1 + loads_again)
+    assert owners_in(servers, shared) == {"eve"}
+
+
+@pytest.mark.ci
+def test_autovacuum_works_only_on_the_directory_and_log_of_its_user(servers):
+    # The gateway sends this as the user who owned the directory when the table was found to need it.
+    upkeep = "VACUUM (upkeep 'idle') {}"
+    for name in "swapped", "linked":
+        servers.run("eve", f"CREATE TABLE {name} (a int)", *[f"INSERT INTO {name} VALUES (1)"] * 10)
+    table = f"{WAREHOUSE}/public/swapped"
+    for name, directory in ("linked", move_into_shared_directory(servers, "linked")), ("swapped", table):
+        before = servers.files_in(directory)
+        assert outcome(servers.tusk[getuser()], upkeep.format(name))[0] == "42501"
+        assert servers.files_in(directory) == before
+    servers.run("eve", upkeep.format("swapped"))
+    assert len(servers.files_in(table)) > len(before)
 
 
 @pytest.mark.ci
