@@ -6,6 +6,7 @@ from contextlib import contextmanager
 from free_subnet import free_subnet
 from local_cluster import LocalCluster
 from postgres_server import PASSWORD, PostgresServer
+from sql_servers import USER
 from waiting import wait_until
 
 APPEND = ("--incremental", "append", "--check-column", "id")
@@ -44,7 +45,7 @@ class ImportCase(unittest.TestCase):
         return self.background("tusk", *self.command("--table", table, *flags, **options))
 
     def rows(self, query):
-        return self.cluster.sql("reader", query).splitlines()
+        return self.cluster.sql(USER, query).splitlines()
 
     def names(self, directory):
         return [path.rpartition("/")[2] for path in self.cluster.tusk("dfs", "-ls", "-C", directory).splitlines()]
