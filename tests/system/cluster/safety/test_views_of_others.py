@@ -18,6 +18,11 @@ def assert_fails(cluster: LocalCluster, user: str, code: str, *statements: str) 
     assert f"ERROR:  {code}" in cluster.psql(user, *statements).stderr, statements
 
 
+def hidden_places(cluster: LocalCluster) -> set[str]:
+    """A table whose creation is rolled back stays in one of these until VACUUM deletes it."""
+    return {word for word in cluster.tusk("dfs", "-ls", "-R", WAREHOUSE).split() if ".transaction-" in word}
+
+
 def test_views_follow_and_go_with_the_table(cluster: LocalCluster) -> None:
     cluster.sql("bob", "CREATE SCHEMA shut", "REVOKE ALL ON SCHEMA shut FROM PUBLIC", "GRANT USAGE ON SCHEMA shut TO eve")
     share(cluster, "dw", "open", "shut.v")
@@ -77,6 +82,7 @@ def test_a_view_that_is_replaced_meanwhile_stays_as_its_owner_left_it(cluster: L
 @pytest.mark.parametrize("refresh", ["manual", "continuous"])
 def test_materialized_views_follow_and_go_with_the_table(cluster: LocalCluster, refresh: str) -> None:
     source, shut = f"source_{refresh}", f"shut_{refresh}"
+    left_by_other_tests = hidden_places(cluster)
     share(cluster, source)
     cluster.sql("ann", f"GRANT CREATE ON SCHEMA {source} TO bob")
     cluster.sql("bob", f"CREATE SCHEMA {shut}", f"REVOKE ALL ON SCHEMA {shut} FROM PUBLIC", f"GRANT USAGE ON SCHEMA {shut} TO eve")
@@ -101,7 +107,7 @@ def test_materialized_views_follow_and_go_with_the_table(cluster: LocalCluster, 
     cluster.sql("ann", "BEGIN", f"ALTER TABLE {renamed}.u RENAME TO old", f"DROP TABLE {renamed}.old CASCADE", "COMMIT")
     for view in (*views, f"top_{refresh}"):
         assert_fails(cluster, "eve", "42P01", f"TABLE {view}")
-    assert ".transaction-" not in cluster.tusk("dfs", "-ls", "-R", WAREHOUSE)
+    assert hidden_places(cluster) == left_by_other_tests
     cluster.sql("bob", f"DROP SCHEMA {shut}")
 
 
