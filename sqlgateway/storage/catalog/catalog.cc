@@ -195,7 +195,10 @@ Result<std::vector<Relation>> Catalog::Relations(const std::string& schema, Unre
     // kNotFound: it has been dropped since the listing.
     const Code code = relation.status().code();
     // A file that is no definition must not hide the schema's other relations.
-    const bool is_unreadable = code == Code::kPermissionDenied || code == Code::kCorruption || entry.length > kMaxDefinitionBytes;
+    const bool leads_to_no_file =
+        !entry.symlink.empty() && (code == Code::kIsADirectory || code == Code::kNotADirectory || code == Code::kInvalidArgument);
+    const bool is_unreadable =
+        code == Code::kPermissionDenied || code == Code::kCorruption || entry.length > kMaxDefinitionBytes || leads_to_no_file;
     if (code == Code::kNotFound || (is_unreadable && unreadable == Unreadable::kLeftOut)) continue;
     if (code == Code::kPermissionDenied)
       relation = Relation{schema, NameOfFile(NameOf(entry)), OidOf(entry), entry.owner, entry.mode};

@@ -78,6 +78,7 @@ Status NarrowSchema(const FilesOfOwner& files_of, Catalog& catalog, const Schema
   // The definitions that the schema's owner cannot read are read as their own owners.
   for (const dfs::FileStatus& entry : entries) {
     if (entry.is_directory || entry.owner == schema.owner || entry.path[entry.path.rfind('/') + 1] == '.') continue;
+    if (!entry.symlink.empty()) continue;
     TUSK_ASSIGN(auto of_entry, files_of(entry.owner));
     catalog.UseFiles(std::move(of_entry));
     Result<Relation> relation = catalog.FromStatus(schema.name, entry);
