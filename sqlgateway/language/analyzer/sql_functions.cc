@@ -10,6 +10,7 @@
 #include "sqlgateway/language/analyzer/expressions.h"
 #include "sqlgateway/language/analyzer/guards.h"
 #include "sqlgateway/language/analyzer/queries.h"
+#include "sqlgateway/language/analyzer/view_catalog.h"
 #include "sqlgateway/language/dialect/parse.h"
 #include "sqlgateway/language/dialect/scanner.h"
 
@@ -35,7 +36,10 @@ Result<Value> WithStoredQuery(Scope& scope, const std::string& text, const std::
   inner.ranges.push_back({name, arguments});
   const dialect::Source* const source = std::exchange(analysis.source, nullptr);
   ++analysis.function_depth;
+  auto* const of_view = dynamic_cast<ViewCatalog*>(&analysis.catalog);
+  if (of_view != nullptr) of_view->EnterStoredText();
   Result<Value> result = analyze(inner, *parsed[0].syntax);
+  if (of_view != nullptr) of_view->LeaveStoredText();
   --analysis.function_depth;
   analysis.source = source;
   return result;

@@ -14,6 +14,7 @@
 #include "sqlgateway/execution/warehouse/properties/numeric_scales.h"
 #include "sqlgateway/execution/warehouse/properties/table_properties.h"
 #include "sqlgateway/execution/warehouse/rows/write_rows.h"
+#include "sqlgateway/language/analyzer/view_catalog.h"
 #include "sqlgateway/language/dialect/parse.h"
 #include "sqlgateway/language/dialect/source.h"
 #include "sqlgateway/language/dialect/system_names.h"
@@ -51,7 +52,7 @@ std::optional<dialect::Statement> FallBackToEngine(engine::Engine& engine, const
 enum class Scales { kLeftOut, kRead };
 
 // The names of one statement, or of one view's query.
-class StatementCatalog final : public analyzer::Catalog {
+class StatementCatalog final : public analyzer::Catalog, public analyzer::ViewCatalog {
  public:
   // `view` is a result of NameResolver::MarkView, or empty.
   explicit StatementCatalog(NameResolver& names, Scales scales = Scales::kLeftOut, std::string view = "", int depth = 0)
@@ -62,13 +63,14 @@ class StatementCatalog final : public analyzer::Catalog {
       return SystemRelation(std::move(system), name);
     NameResolver::Shape shape;
     std::string mark;
-    TUSK_TRY(names_.InView(view_, [&]() -> Status {
+    const std::string& outer = stored_texts_ == 0 ? view_ : view_without_rights_;
+    TUSK_TRY(names_.InView(outer, [&]() -> Status {
       TUSK_ASSIGN(shape, names_.ShapeOf(name));
       if (shape.relation && shape.relation->Is(catalog::Definition::Kind::kView)) mark = names_.MarkView(*shape.relation);
       return OkStatus();
     }));
     if (!mark.empty()) return View(*shape.relation, mark);
-    const std::string schema = view_ + name.schema;
+    const std::string schema = outer + name.schema;
     const auto in_schema = [&schema](const std::string& table) {
       return (schema.empty() ? SqlName(table) : SqlName(schema, table)).sql();
     };
@@ -147,6 +149,9 @@ class StatementCatalog final : public analyzer::Catalog {
     return functions_[name] = functions;
   }
 
+  void EnterStoredText() override { ++stored_texts_; }
+  void LeaveStoredText() override { --stored_texts_; }
+
   Result<types::Type> TypeOfField(const tables::Field& field) {
     types::Type type = ColumnType(field);
     if (FieldProperty(field, field_property::kTypeName).empty()) type = WithoutOid(std::move(type));
@@ -169,6 +174,7 @@ class StatementCatalog final : public analyzer::Catalog {
     std::vector<std::string> columns;
     for (const catalog::DefinedColumn& column : view.definition->columns) columns.push_back(column.name);
     StatementCatalog inner(names_, scales_, mark, depth_ + 1);
+    inner.view_without_rights_ = names_.MarkView(ReadingAsUser(view));
     Result<analyzer::Relation> relation = analyzer::AnalyzeView(statement, columns, {}, inner);
     if (!relation.ok() && !inner.has_broken_view_)
       relation = analyzer::AnalyzeView(statement, columns, {.has_loose_types = true}, inner);
@@ -193,6 +199,12 @@ class StatementCatalog final : public analyzer::Catalog {
   bool has_engine_query() const { return has_engine_query_; }
 
  private:
+  static catalog::Relation ReadingAsUser(catalog::Relation view) {
+    view.definition = std::make_shared<const catalog::Definition>(
+        catalog::Definition{.search_path = view.definition->search_path, .options = {{catalog::kReadsAsUserOption, "true"}}});
+    return view;
+  }
+
   // Returns an empty text if the user's own rights do not suffice to read that version.
   std::string EarlierModelText(const std::string& schema, const std::string& name) {
     const Result<engine::Found> found = names_.ForEngine(schema, name);
@@ -287,7 +299,10 @@ class StatementCatalog final : public analyzer::Catalog {
   NameResolver& names_;
   const Scales scales_;
   const std::string view_;
+  // A mark with the search path of `view_`, which lends nothing.
+  std::string view_without_rights_;
   const int depth_;
+  int stored_texts_ = 0;
   bool has_broken_view_ = false, has_engine_query_ = false;
   std::map<dialect::Name, std::shared_ptr<const types::UserType>> types_;
   std::map<dialect::Name, std::vector<analyzer::SqlFunction>> functions_;

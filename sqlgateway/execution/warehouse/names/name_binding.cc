@@ -5,6 +5,7 @@
 #include "common/base/random.h"
 #include "common/base/try.h"
 #include "common/text/sql_template.h"
+#include "dfs/client/anchor.h"
 #include "sqlgateway/execution/warehouse/files/file_tables.h"
 #include "sqlgateway/execution/warehouse/files/foreign_tables.h"
 #include "sqlgateway/execution/warehouse/files/kafka_tables.h"
@@ -23,6 +24,7 @@
 #include "sqlgateway/storage/files/file_listing.h"
 #include "sqlgateway/storage/rowlog/dead_letters.h"
 #include "sqlgateway/storage/rowlog/segment.h"
+#include "sqlgateway/storage/tables/log_names.h"
 #include "sqlgateway/values/protocol/sql_error.h"
 
 namespace tusk::sql::warehouse {
@@ -39,6 +41,94 @@ std::string DeniedColumn(const std::string& table, const std::string& type) {
   const SqlError error{std::string(sqlstate::kNoPermission), "permission denied for table " + table};
   return FormatSql("CAST(error({}) AS {})", SqlString(EncodeSqlError(error)), RawSql(type));
 }
+
+// Returns the path up to its first part that is a pattern.
+Result<std::string> PartBeforePattern(dfs::FileSystem& files, const std::string& path) {
+  TUSK_ASSIGN(const auto alternatives, files::ExpandLocation(files, path));
+  std::string fixed = path.substr(0, path.find_first_of(alternatives.front() == path ? "*?[" : "*?[{\\"));
+  if (fixed.size() < path.size()) fixed.resize(fixed.rfind('/') + 1);
+  return fixed;
+}
+
+// Keeps the rights that a view has from its owner, the lender, away from where another user has made one of its names lead.
+// It anchors the catalog's files at what it has checked, until InView restores them. Without a lender it does nothing.
+class ViewLoan {
+ public:
+  ViewLoan(NameResolver& names, const FilesOfUser& files_of, const std::string& lender)
+      : names_(names), catalog_(names.catalog()), files_of_(files_of), lender_(lender) {}
+
+  Status ConfineTo(const catalog::Relation& relation) {
+    if (lender_.empty()) return OkStatus();
+    const std::string place = catalog_.FolderOf(relation.schema, relation.name);
+    const bool is_stored = !names_.IsChangedHere({relation.schema, relation.name});
+    if (!relation.definition) {
+      // Nothing shows any longer how the name has led to a former table.
+      if (is_stored && relation.folder != place)
+        return ConcurrentUpdate("Somebody has replaced " + place + ", which a view reads with the rights of " + lender_ + ".");
+      TUSK_TRY(AnchorAt({relation.folder, relation.inode}));
+      return CheckOwnerReadsLog(relation.folder);
+    }
+    if (is_stored) TUSK_TRY(CheckIsDirect({place, relation.inode}));
+    const catalog::Definition& definition = *relation.definition;
+    if (relation.Is(catalog::Definition::Kind::kView) || IsForeignTable(relation) || IsKafkaTable(definition)) return OkStatus();
+    return ConfineToLocation(definition.location, relation.owner);
+  }
+
+  // `author` has written the location.
+  Status ConfineToLocation(const std::string& location, const std::string& author) {
+    if (lender_.empty()) return OkStatus();
+    TUSK_ASSIGN(const std::string path, PathOfLocation(catalog_.files(), location));
+    TUSK_ASSIGN(const std::string fixed, PartBeforePattern(catalog_.files(), path));
+    TUSK_ASSIGN(const dfs::FileStatus target, catalog_.files().Stat(fixed));
+    TUSK_TRY(AnchorAt({target.path, target.inode}));
+    if (author != lender_ && author != target.owner) {
+      TUSK_ASSIGN(const auto authors, files_of_(author));
+      TUSK_ASSIGN(const bool is_superuser, catalog::IsSuperuser(*authors));
+      if (!is_superuser)
+        return Refuse(sqlstate::kNoPermission,
+                      Refusal() + " " + fixed + " through a table of " + author + ", who does not own that location",
+                      "Let " + lender_ + " or the owner of the location define the table.");
+    }
+    return target.is_directory ? CheckOwnerReadsLog(target.path) : OkStatus();
+  }
+
+ private:
+  std::string Refusal() const { return "permission denied: a view of " + lender_ + " does not let others read"; }
+
+  Status CheckIsDirect(const dfs::Anchor& anchor) {
+    const Status direct = CheckPathHasNoLinks(catalog_.files(), catalog_.warehouse(), anchor.path, anchor.inode, Refusal());
+    // A relation that has just been replaced is no reason to refuse the statement, which runs again after kAborted.
+    if (!direct.ok()) TUSK_TRY(dfs::Anchored(catalog_.shared_files(), anchor)->Stat(anchor.path).status());
+    return direct;
+  }
+
+  Status AnchorAt(const dfs::Anchor& anchor) {
+    TUSK_TRY(CheckIsDirect(anchor));
+    catalog_.UseFiles(dfs::Anchored(catalog_.shared_files(), anchor));
+    return OkStatus();
+  }
+
+  // The engine follows no symlink to a data file, but the log has values too.
+  Status CheckOwnerReadsLog(const std::string& folder) {
+    const Result<dfs::FileStatus> log = catalog_.files().StatLink(tables::LogFolder(folder));
+    // The lender reads no log there, but may hold grants on columns.
+    if (log.status().code() == Code::kNotFound || IsDenied(log.status())) return OkStatus();
+    if (!log.ok() || log->owner == lender_) return log.status();
+    const auto lenders = catalog_.shared_files();
+    TUSK_ASSIGN(auto owners, files_of_(log->owner));
+    catalog_.UseFiles(std::move(owners));
+    const Status read = catalog_.Snapshot(folder).status();
+    catalog_.UseFiles(lenders);
+    if (!IsDenied(read)) return read;
+    return Refuse(sqlstate::kNoPermission,
+                  Refusal() + " " + folder + ", because " + log->owner + " owns its log but cannot read it");
+  }
+
+  NameResolver& names_;
+  catalog::Catalog& catalog_;
+  const FilesOfUser& files_of_;
+  const std::string& lender_;
+};
 
 }  // namespace
 
@@ -78,18 +168,22 @@ Status NameResolver::InView(const std::string& mark, const std::function<Status(
   if (mark.empty()) return look();
   const View& view = views_.at(mark);
   const View* const outer = std::exchange(view_, &view);
+  const auto files_before = catalog_.shared_files();
   Status status = look();
   if (IsDenied(status) && view.owner != reader()) {
     auto files = files_of_(view.owner);
     if (files.ok()) {
       const std::string reader_before = std::exchange(reader_, view.owner);
-      const auto files_before = catalog_.shared_files();
       catalog_.UseFiles(std::move(*files));
       status = look();
-      catalog_.UseFiles(files_before);
       reader_ = reader_before;
+      if (in_statement_ && status.code() == Code::kAborted && !DecodeSqlError(status.message())) {
+        together_.clear();  // its files are anchored at the former directory
+        status = NoteMovedDefinition();
+      }
     }
   }
+  catalog_.UseFiles(files_before);
   view_ = outer;
   return status;
 }
@@ -114,6 +208,7 @@ Result<NameResolver::Shape> NameResolver::ShapeOf(const dialect::Name& name) {
   }
   if (!shape.relation) return name.schema.empty() ? Get(name).status() : NoRelation(name);
   const catalog::Relation& table = *shape.relation;
+  TUSK_TRY(ViewLoan(*this, files_of_, reader_).ConfineTo(table));
   if (!table.is_table()) return shape;
   const Status allowed = RequireSelect(access_.Of(table));
   auto snapshot = allowed.ok() ? ConsistentSnapshot(table) : allowed;
@@ -265,6 +360,7 @@ Result<engine::Found> NameResolver::Resolve(const std::string& schema, const std
     TUSK_TRY(Get({schema, name}).status());  // which names the nearest
     return engine::Found();
   }
+  TUSK_TRY(ViewLoan(*this, files_of_, reader_).ConfineTo(*found));
   if (found->is_table() || found->Is(catalog::Definition::Kind::kFiles))
     read_relations_[{found->schema, found->name}] = found->folder;
   if (found->is_table()) {
@@ -289,10 +385,12 @@ Result<engine::Found> NameResolver::Resolve(const std::string& schema, const std
 NameResolver::View NameResolver::ViewOf(const catalog::Relation& found) const {
   // Where others can write the text, or have put the owner's file there, it says nothing about what the owner wants.
   constexpr uint16_t kWrittenByOthers = 022;
-  const bool is_word = found.owner == reader() || ((found.permission & kWrittenByOthers) == 0 && catalog_.IsSigned(found));
+  const auto is_word = [&] { return (found.permission & kWrittenByOthers) == 0 && catalog_.IsSigned(found); };
   const bool reads_as_user = std::ranges::any_of(found.definition->options,
                                                  [](const auto& option) { return option.first == catalog::kReadsAsUserOption; });
-  View view{is_word && !reads_as_user ? found.owner : reader(), ParseSearchPath(found.definition->search_path, found.owner)};
+  // A text that lends nothing does not get the rights of an outer view either.
+  const bool lends = !reads_as_user && (found.owner == reader() || is_word());
+  View view{lends ? found.owner : caller_.user, ParseSearchPath(found.definition->search_path, found.owner)};
   if (found.schema == catalog::kTemporary) view.path.insert(view.path.begin(), found.schema);
   return view;
 }
@@ -307,6 +405,7 @@ Result<engine::Found> NameResolver::Earlier(const std::string& schema, const std
   const size_t at = name.rfind('@');
   const std::string when = name.substr(at + 1);
   TUSK_ASSIGN(const auto relation, GetTable({schema, name.substr(0, at)}));
+  TUSK_TRY(ViewLoan(*this, files_of_, reader_).ConfineTo(relation));
   TUSK_TRY(RequireSelect(access_.Of(relation)));
   read_relations_[{relation.schema, relation.name}] = relation.folder;
   dfs::FileSystem& files = catalog_.files();
@@ -329,9 +428,7 @@ Result<engine::Found> NameResolver::Earlier(const std::string& schema, const std
 // Files of a view's text are read on behalf of its owner, if the user cannot.
 Result<std::string> NameResolver::UrlOf(const std::string& location) {
   TUSK_ASSIGN(const std::string path, PathOfLocation(catalog_.files(), location));
-  TUSK_ASSIGN(const auto alternatives, files::ExpandLocation(catalog_.files(), path));
-  std::string fixed = path.substr(0, path.find_first_of(alternatives.front() == path ? "*?[" : "*?[{\\"));
-  if (fixed.size() < path.size()) fixed.resize(fixed.rfind('/') + 1);
+  TUSK_ASSIGN(const std::string fixed, PartBeforePattern(catalog_.files(), path));
   if (view_ != nullptr && reader_.empty()) {
     const Status readable = catalog_.files().CheckAccess(fixed, kRead);
     if (readable.code() == Code::kPermissionDenied) return readable;
@@ -368,6 +465,7 @@ Result<engine::Found> NameResolver::RowsOfForeignTable(const catalog::Relation& 
 Result<engine::Found> NameResolver::ByPath(const std::string& path) {
   // A folder with a table's log is that table.
   if (lent_.contains(path.substr(0, path.find('/', kDfs.size())))) return engine::Found();
+  TUSK_TRY(ViewLoan(*this, files_of_, reader_).ConfineToLocation(path, reader_));
   TUSK_ASSIGN(const std::string folder, PathOfLocation(catalog_.files(), path));
   TUSK_ASSIGN(const auto alternatives, files::ExpandLocation(catalog_.files(), folder));
   if (files::IsGlobPattern(folder) || alternatives.front() != folder) return RowsInFile(path);

@@ -5,9 +5,11 @@
 
 #include "common/base/try.h"
 #include "dfs/client/anchor.h"
+#include "dfs/client/atomic_change.h"
 #include "sqlgateway/execution/warehouse/privileges/borrowed_tables.h"
 #include "sqlgateway/storage/catalog/stored_privileges.h"
 #include "sqlgateway/storage/tables/log_names.h"
+#include "sqlgateway/values/protocol/sql_error.h"
 
 namespace tusk::sql::warehouse {
 
@@ -33,6 +35,19 @@ Status CheckMayWrite(dfs::FileSystem& files, const std::string& user, const File
   TUSK_ASSIGN(const catalog::AccessList list, catalog::ReadAccessList(files, table.folder, catalog::ObjectType::kTable));
   TUSK_ASSIGN(const bool holds, catalog::HoldsAny(files, table.folder, list, user, needed));
   return holds ? OkStatus() : Status(Code::kPermissionDenied, not_granted);
+}
+
+Status CheckPathHasNoLinks(dfs::FileSystem& files, const std::string& warehouse, const std::string& path, dfs::InodeId inode,
+                           const std::string& refusal) {
+  TUSK_ASSIGN(const std::string real, dfs::LocateInode(files, inode));
+  if (real == path) return OkStatus();
+  if (path.starts_with(warehouse + "/")) {
+    TUSK_ASSIGN(const dfs::FileStatus top, files.Stat(warehouse));
+    TUSK_ASSIGN(const std::string real_top, dfs::LocateInode(files, top.inode));
+    if (real == real_top + path.substr(warehouse.size())) return OkStatus();
+  }
+  return Refuse(sqlstate::kNoPermission, refusal + " " + path + ", because that path leads through a symlink",
+                "Define the table with the location " + real + ".");
 }
 
 Result<TableOwner> FindTableOwner(dfs::FileSystem& files, const std::string& user, const FilesOfUser& files_of,

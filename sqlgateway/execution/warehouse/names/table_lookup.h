@@ -20,6 +20,11 @@ Result<std::optional<catalog::Relation>> LookUpRelation(std::shared_ptr<dfs::Fil
 Status CheckMayWrite(dfs::FileSystem& files, const std::string& user, const FilesOfUser& files_of, const std::string& path,
                      const catalog::Relation& table, catalog::Privileges needed);
 
+// Fails with 42501 unless the inode is stored at `path` itself. The message begins with `refusal`. Only the warehouse may be
+// stored behind a symlink, because the operator has chosen that.
+Status CheckPathHasNoLinks(dfs::FileSystem& files, const std::string& warehouse, const std::string& path, dfs::InodeId inode,
+                           const std::string& refusal);
+
 struct TableOwner {
   std::string name;
   std::shared_ptr<dfs::FileSystem> files;  // with that user's rights, and anchored at the table's directory

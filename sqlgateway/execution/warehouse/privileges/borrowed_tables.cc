@@ -4,7 +4,7 @@
 
 #include "common/base/try.h"
 #include "dfs/client/anchor.h"
-#include "dfs/client/atomic_change.h"
+#include "sqlgateway/execution/warehouse/names/table_lookup.h"
 #include "sqlgateway/storage/catalog/stored_privileges.h"
 #include "sqlgateway/values/protocol/sql_error.h"
 
@@ -18,19 +18,6 @@ Result<bool> MayWriteDirectory(dfs::FileSystem& files, const std::string& folder
   if (status.code() == Code::kPermissionDenied) return false;
   TUSK_TRY(status);
   return true;
-}
-
-// Only the warehouse itself may be stored behind a symlink, because the operator has chosen that.
-Status CheckPathHasNoLinks(dfs::FileSystem& files, const std::string& warehouse, const std::string& path, dfs::InodeId inode) {
-  TUSK_ASSIGN(const std::string real, dfs::LocateInode(files, inode));
-  if (real == path) return OkStatus();
-  if (path.starts_with(warehouse + "/")) {
-    TUSK_ASSIGN(const dfs::FileStatus top, files.Stat(warehouse));
-    TUSK_ASSIGN(const std::string real_top, dfs::LocateInode(files, top.inode));
-    if (real == real_top + path.substr(warehouse.size())) return OkStatus();
-  }
-  return Refuse(sqlstate::kNoPermission, "only its owner can change " + path + ", because that path leads through a symlink",
-                "Define the table with the location " + real + ".");
 }
 
 Result<std::shared_ptr<dfs::FileSystem>> FilesOfLender(const FilesOfUser& files_of, const std::string& folder,
@@ -59,7 +46,7 @@ Result<std::optional<Lender>> FindLender(dfs::FileSystem& files, const std::stri
                   "This program writes files itself, which a grantee cannot. Add the rows with SQL, or run it as the owner.");
   }
   TUSK_TRY(owners.status());
-  TUSK_TRY(CheckPathHasNoLinks(files, warehouse, object.path, directory.inode));
+  TUSK_TRY(CheckPathHasNoLinks(files, warehouse, object.path, directory.inode, "only its owner can change"));
   TUSK_ASSIGN(const catalog::AccessList list, catalog::ReadAccessList(**owners, object.path, object.type));
   const auto held = static_cast<catalog::Privileges>(catalog::PrivilegesOf(list, user) & wanted);
   const bool holds = held != 0 && (held == wanted || object.type == catalog::ObjectType::kSequence);

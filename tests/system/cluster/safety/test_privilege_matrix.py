@@ -330,6 +330,102 @@ def test_ingest_writes_nothing_into_what_has_replaced_the_table(servers):
     assert servers.files_in(secret) == before
 
 
+def view_over_schema_of_eve(servers, source="{schema}.t"):
+    """Eve may read Ann's view, but not its table."""
+    schema, table, secret = table_in_schema_of_eve(servers)
+    view = f"{schema}_view"
+    servers.run("ann", f"REVOKE ALL ON {schema}.t FROM eve", f"CREATE VIEW {view} AS SELECT a FROM {source.format(schema=schema, table=table)}",
+                f"GRANT SELECT ON {view} TO eve")
+    assert servers.run("eve", f"TABLE {view}") == [("granted",)]
+    return view, schema, table, secret
+
+
+def assert_view_refuses_eve(servers, view, reason):
+    for statement in f"TABLE {view}", f"SELECT count(*) FROM {view}":
+        with pytest.raises(psycopg.errors.InsufficientPrivilege, match=reason):
+            servers.run("eve", statement)
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize("source", ["{schema}.t", '{schema}."t@0"', "'dfs://{table}'"])
+def test_a_view_lends_nothing_through_a_symlink_in_the_place_of_its_table(servers, source):
+    view, _, table, secret = view_over_schema_of_eve(servers, source)
+    replace_by_symlink(servers, table, secret)
+    assert_view_refuses_eve(servers, view, "symlink")
+    assert servers.run("ann", f"TABLE {view}") == [(SECRET,)]
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize("replaced", ["table", "schema"])
+def test_a_view_lends_nothing_through_a_symlink_to_another_view(servers, replaced):
+    view, schema, table, _ = view_over_schema_of_eve(servers)
+    servers.run("ann", f"CREATE SCHEMA {schema}_own", f"CREATE VIEW {schema}_own.t AS TABLE {schema}_secret")
+    path, target = (table, f"{schema}_own/t") if replaced == "table" else (f"{WAREHOUSE}/{schema}", f"{schema}_own")
+    replace_by_symlink(servers, path, f"{WAREHOUSE}/{target}")
+    assert_view_refuses_eve(servers, view, "symlink")
+
+
+@pytest.mark.ci
+def test_a_view_lends_nothing_to_a_log_that_is_a_symlink(servers):
+    view, _, table, secret = view_over_schema_of_eve(servers)
+    servers.cluster.tusk("dfs", "-mv", table, f"{table}_moved", user="eve")
+    servers.cluster.tusk("dfs", "-mkdir", table, user="eve")
+    servers.cluster.tusk("dfs", "-ln", "-s", f"{secret}/_delta_log", f"{table}/_delta_log", user="eve")
+    assert_view_refuses_eve(servers, view, "eve owns its log but cannot read it")
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize("kind", ["TABLE {} () WITH (location = 'dfs://{}')", "TABLE {} (a text) WITH (location = 'dfs://{}/*.parquet', format = 'parquet')",
+                                  "VIEW {} AS SELECT a FROM 'dfs://{}'"])
+def test_a_view_lends_nothing_to_a_definition_that_another_user_has_written(servers, kind):
+    view, schema, table, secret = view_over_schema_of_eve(servers)
+    own = f"{WAREHOUSE}/{schema}/own"
+    servers.run("eve", f"CREATE TABLE {schema}.own AS SELECT 'own' AS a", "CREATE " + kind.format(f"{schema}.model", own))
+    text = servers.cluster.tusk("dfs", "-cat", f"{WAREHOUSE}/{schema}/model", user="eve").replace(own, secret)
+    servers.cluster.tusk("dfs", "-mv", table, f"{table}_moved", user="eve")
+    servers.cluster.tusk("dfs", "-put", "-", table, stdin=text, user="eve")
+    # Eve cannot read her own file, so it is read with Ann's rights.
+    servers.cluster.tusk("dfs", "-chmod", "044", table, user="eve")
+    assert_view_refuses_eve(servers, view, "(?i)permission denied" if kind.startswith("VIEW") else "who does not own that location")
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize("granted, has_location", [("SELECT", False), ("SELECT (a)", False), ("SELECT", True)])
+def test_a_view_lends_what_a_third_user_has_granted_to_its_owner(servers, granted, has_location):
+    schema = f"of_bob{next(SCHEMA_NUMBERS)}"
+    options = f"WITH (location = 'dfs:///user/bob/{schema}')" * has_location
+    servers.run("bob", f"CREATE SCHEMA {schema}", f"CREATE TABLE {schema}.t {options} AS SELECT 'granted' AS a", f"GRANT {granted} ON {schema}.t TO ann")
+    servers.run("ann", f"CREATE VIEW {schema}_view AS SELECT a FROM {schema}.t", f"GRANT SELECT ON {schema}_view TO eve")
+    assert servers.run("eve", f"TABLE {schema}_view") == [("granted",)]
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize("source", ["{s}.t", "{s}.v"])
+def test_a_view_lends_nothing_to_the_body_of_a_function(servers, source):
+    schema = servers.new_schema([USAGE, "CREATE ON SCHEMA {s} TO bob"])
+    function = "CREATE OR REPLACE FUNCTION {s}.f() RETURNS bigint LANGUAGE sql AS 'SELECT count(*) FROM %s'"
+    steps = [("bob", function % "(SELECT 1) AS one"), ("ann", "CREATE VIEW {s}.calls AS SELECT {s}.f(), (SELECT count(*) FROM {s}.t)"),
+             ("ann", "GRANT SELECT ON {s}.calls TO bob"), ("bob", "TABLE {s}.calls"), ("ann", f"GRANT SELECT ON {source} TO bob"),
+             ("bob", function % source), ("bob", "TABLE {s}.calls"), ("ann", f"REVOKE SELECT ON {source} FROM bob"), ("ann", "TABLE {s}.calls"),
+             ("bob", "TABLE {s}.calls")]
+    for user, text in steps:
+        got, expected = (outcome(side[user], text.format(s=schema)) for side in (servers.tusk, servers.postgres))
+        assert got == expected, f"{user}: {text}"
+    assert got[0] == "42501"
+
+
+@pytest.mark.ci
+def test_a_view_lends_nothing_through_a_symlink_that_only_the_transaction_remembers(servers):
+    view, _, table, secret = view_over_schema_of_eve(servers)
+    replace_by_symlink(servers, table, secret)
+    with servers.connect("eve") as eve:
+        eve.execute("BEGIN ISOLATION LEVEL REPEATABLE READ; SAVEPOINT before")
+        assert outcome(eve, f"TABLE {view}")[0] == "42501"
+        eve.execute("ROLLBACK TO before")
+        servers.cluster.tusk("dfs", "-mv", table, f"{table}_link", user="eve")
+        assert outcome(eve, f"TABLE {view}")[0] in ("40001", "42P01")
+
+
 def move_into_shared_directory(servers, name):
     """Eve moves her table's files to a directory of the superuser in which everybody may write, and links its name to that."""
     table, shared = f"{WAREHOUSE}/public/{name}", f"/{name}"
@@ -454,6 +550,9 @@ def test_a_gateway_that_starts_narrows_the_grants_of_earlier_releases(servers):
     held = f"SELECT relname, relacl::text FROM pg_class WHERE relnamespace = '{schema}'::regnamespace ORDER BY 1"
     before = servers.run("ann", held)
     assert servers.bob_can("dfs", "-ls", table)
+    # A symlink in the schema must not keep its tables open.
+    for name, target in ("to_directory", "/"), ("loop", "loop"):
+        cluster.tusk("dfs", "-ln", "-s", target, f"{WAREHOUSE}/{schema}/{name}")
     servers.restart_gateway()
     for directory in table, sequence, second:
         wait_until(lambda directory=directory: "narrow_access" in cluster.tusk("dfs", "-getfattr", "-d", directory), f"the narrowing of {directory}")
