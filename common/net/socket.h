@@ -44,7 +44,7 @@ class Socket {
   Socket& operator=(Socket&& other) noexcept;
   ~Socket();
 
-  // kUnavailable: nobody answers there within `timeout`; kNotFound: no such host.
+  // kUnavailable: the name does not resolve, or nobody answers at any of its addresses within `timeout`.
   static Result<Socket> Connect(const Endpoint& peer, std::chrono::milliseconds timeout, const SocketOptions& options = {});
 
   bool valid() const { return fd_ >= 0; }

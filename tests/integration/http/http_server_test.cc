@@ -310,7 +310,7 @@ TEST_F(HttpServerTest, SaysWhichPortIsTaken) {
   EXPECT_EQ(status.code(), Code::kAlreadyExists);
   EXPECT_NE(status.message().find("127.0.0.1:" + std::to_string(server_->port()) + ": the port is in use"), std::string::npos)
       << status;
-  EXPECT_EQ(HttpServer(HttpServer::Options{}).Start({std::string(300, 'x'), 0}).code(), Code::kNotFound);
+  EXPECT_EQ(HttpServer(HttpServer::Options{}).Start({std::string(300, 'x'), 0}).code(), Code::kUnavailable);
 }
 
 }  // namespace
