@@ -105,7 +105,10 @@ def encoded(request, seed):
 
 
 @pytest.fixture
-def cluster(encoded):
+def cluster(encoded, client):
+    if client is released_tusk:
+        # A first build takes so long that the stripes would be repaired meanwhile.
+        released_programs()
     yield encoded
     encoded.revive(*encoded.down)
     encoded.tusk("dfsadmin", "-safemode", "leave")
